@@ -57,7 +57,7 @@ async function compare(subject: Subject, { root, scratch, env, productNode }: Ch
 function violationsOf({ defaults, generated, limited, once }: Observations, reports: Reports): string[] {
   const { summary, amplification, total_wait_ms: waitMs } = reports.limited;
   const { exhausted } = limited;
-  const statedMs = Number(/up to (\d+) ms if it starts during an outage/.exec(summary)?.[1] ?? waitMs.max);
+  const statedMs = Number(/starts during an outage waits up to (\d+) ms/.exec(summary)?.[1] ?? waitMs.max);
   return [
     defaults.isCompleted && !generated.isCompleted && 'the settings fail an operation that the defaults complete',
     defaults.isCompleted && generated.executions > defaults.executions && 'the settings repeat an operation',

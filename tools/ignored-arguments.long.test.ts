@@ -189,7 +189,7 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
 const PARTLY_IGNORED: Readonly<Record<string, readonly Case[]>> = {
   analyze_quorum: [
     [{ nodes, reads: 'a*b + c' }, { reads: 'a*b' }, 'nodes[2] had no effect: the node is in no read or write quorum'],
-    [{ node_count: 6 }, { system: 'cassandra' }, 'replication_factor=3; a token range'],
+    [{ node_count: 6 }, { system: 'cassandra' }, 'replication_factor=3. Assumed: a token range'],
   ],
   analyze_consistency: [[{ system: 'etcd' }, { replication: 'asynchronous' }, 'replication had no effect']],
   solve_problem: [
@@ -279,7 +279,7 @@ test('read_run names paging arguments without a part, and a page that is shorter
     (await toolCaller('read_run', { runs }).resultOf({ run_id: id, ...input })).summary;
   expect(await summaryOf({ limit: 2, cursor: '1' })).toContain('cursor and limit had no effect');
   expect(await summaryOf({ part: 'lines', limit: 50 })).toContain('fewer items than limit');
-  expect(await summaryOf({ part: 'lines', limit: 2 })).toBe('2 of 100 items of lines; the run was created by tool.');
+  expect(await summaryOf({ part: 'lines', limit: 2 })).toBe('2 of 100 items of lines. The run was created by tool.');
 });
 
 test('analyze_quorum accepts a number for nodes', async () => {

@@ -162,7 +162,7 @@ test.each<[string, object, RegExp, object]>([
   [
     'plan_recovery',
     { system: 'etcd', scenario: 'disk of a node failed' },
-    /^If [^.]*\(assumed scenario: member-lost\)/,
+    /^These steps apply only if [^.]*\(assumed scenario: member-lost\)/,
     { scenario: 'member-lost' },
   ],
   [
@@ -205,7 +205,7 @@ test.each<[object, RegExp]>([
   [{ system: 'patroni', node_count: 2, settings: { dcs: 'etcd' } }, /depends on where the DCS.*losing either one/],
   [{ system: 'patroni', node_count: 3, settings: { dcs: 'Consul' } }, /Assumed: .*each node also runs a DCS member/],
   [{ system: 'yugabytedb', sites: { east: 3, west: 3 }, replication_factor: 3 }, /loss of site east or west\./],
-  [{ system: 'etcd', sites: { east: 2, west: 1 } }, /loss of site east;/],
+  [{ system: 'etcd', sites: { east: 2, west: 1 } }, /loss of site east\./],
 ])('the summary of analyze_quorum for %j matches %s', async (input, summary) => {
   expect((await resultOf('analyze_quorum', input)).summary).toMatch(summary);
 });

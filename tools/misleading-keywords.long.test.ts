@@ -70,10 +70,10 @@ test.each([
 );
 
 test.each([
-  ['KafkaJS 2.0', /^kafka_murmur2/],
-  ['KafkaJS 2.1.0', /^kafka_murmur2/],
-  ['KafkaJS 1.16', /^kafkajs_legacy/],
-  ['librdkafka 2.3', /^librdkafka_consistent/],
+  ['KafkaJS 2.0', /^With kafka_murmur2/],
+  ['KafkaJS 2.1.0', /^With kafka_murmur2/],
+  ['KafkaJS 1.16', /^With kafkajs_legacy/],
+  ['librdkafka 2.3', /^With librdkafka_consistent/],
   ['librdkafka fnv1a', /not modeled/],
   ['librdkafka round robin', /not modeled/],
 ])('plan_partitions: the partitioner of %s matches %s', async (system, summary) => {

@@ -90,7 +90,7 @@ test.each<[string, object, object, string, string]>([
   ['kafka', {}, { services: { k: { environment: ['KAFKA_MIN_INSYNC_REPLICAS=3'] } } }, 'violated', 'replicas=2'],
   ['kafka', {}, { env: [{ name: 'KAFKA_CFG_MIN_INSYNC_REPLICAS', value: '3' }] }, 'violated', 'replicas=2'],
   ['kafka', {}, { overrides: { 'min.insync.replicas': 3 } }, 'unknown', 'means min.insync.replicas'],
-  ['kafka', {}, { 'log.dirs': '/k' }, 'unknown', 'If replication.factor=1'],
+  ['kafka', {}, { 'log.dirs': '/k' }, 'unknown', 'assumes that replication.factor=1'],
   ['kafka', { replication_factor: 3 }, { 'log.dirs': '/k' }, 'holds', '3 replicas'],
   ['kafka', {}, { KAFKA_LOG_DIRS: '/k', replicas: 3 }, 'unknown', 'what settings.replicas counts'],
   ['scylladb', {}, { rf: 3, cl: 'QUORUM', endpoint_snitch: 'SimpleSnitch' }, 'holds', 'not used'],

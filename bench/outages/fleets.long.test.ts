@@ -34,7 +34,7 @@ const windowsOf = async (logs: Logs) =>
 
 test('a bad deployment has the window and the counts of the probe, its first error and its version', async () => {
   const { summary, outages = [], digest = [] } = await interpret(BAD_DEPLOYMENT);
-  expect(summary).toMatch(/11 of 22 requests to checkout failed.*all on GET \/quote; so did 11 of 64 to gateway/);
+  expect(summary).toMatch(/11 of 22 requests to checkout failed.*all on GET \/quote\. So did 11 of 64 to gateway/);
   expect(summary).toMatch(/In 11 of 11 traces.*KeyError: 'shipping_rates'.*checkout started version 2\.15\.0\.$/);
   expect(outages).toHaveLength(1);
   expect(Math.abs(Date.parse(outages[0]?.started_at ?? '') - FAULT_MS)).toBeLessThan(100);

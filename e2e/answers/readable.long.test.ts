@@ -1,5 +1,5 @@
 /** Rules for the text of all answers. They read the golden files, which `golden.long.test.ts` keeps current. */
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { present } from '../../src/kernel/answer.ts';
 import { attempt } from '../../src/kernel/failure.ts';
@@ -24,11 +24,40 @@ function answersOf(tool: AnyTool): Map<string, { summary: string | undefined; sc
   );
 }
 
-/** A sentence may begin in lowercase, with the name of a node or an argument. */
-function isShort(summary: string): boolean {
-  const sentences = summary.replaceAll(/"[^"]*"|\b(?:e\.g|i\.e|et al|vs)\./g, 'x').split(/(?<=[.?!])\s+/);
-  return sentences.length <= 3 && summary.split(/\s+/).length <= 80;
+const SUMMARY_WORDS_MAX = 80;
+const SENTENCE_WORDS_MAX = 30;
+
+const countWords = (words: string): number => words.split(/\s+/).length;
+const isShort = (summary: string): boolean => countWords(summary) <= SUMMARY_WORDS_MAX;
+
+/**
+ * The sentences that are too long or have a semicolon. A quotation or a command counts as one word. A sentence may
+ * begin in lowercase, with the name of a node or an argument.
+ */
+function hardSentencesOf(summary: string): string[] {
+  return summary
+    .replaceAll(/"(?:[^"\\]|\\.)*"|`[^`]*`|\b(?:e\.g|i\.e|et al|vs)\./g, '…')
+    .split(/(?<=[.?!])\s+/)
+    .filter((sentence) => countWords(sentence) > SENTENCE_WORDS_MAX || sentence.includes(';'));
 }
+
+test.each([
+  [`${'word '.repeat(29)}end. ${'word '.repeat(29)}end.`, 0],
+  [`${'word '.repeat(30)}end.`, 1],
+  [`${'word '.repeat(15)}e.g. ${'word '.repeat(15)}end.`, 1],
+  ['It stops; it restarts.', 1],
+  [`It logs "${'word; '.repeat(40)}", so run \`a; b\`.`, 0],
+])('the rule for sentences, case %#', (summary, count) => {
+  expect(hardSentencesOf(summary)).toHaveLength(count);
+});
+
+test('the summaries of service tests have at most 30 words per sentence, and no semicolon', () => {
+  const folder = new URL('../../tools/test-service/testdata/answers/', import.meta.url);
+  const files = readdirSync(folder).map((name) => readFileSync(new URL(name, folder), 'utf8'));
+  const summaries = files.flatMap((file) => file.match(/(?<=^summary: ).*/gm) ?? []);
+  expect(summaries.length).toBeGreaterThan(10);
+  expect(summaries.flatMap(hardSentencesOf)).toEqual([]);
+});
 
 function summariesOf(tool: AnyTool, requests: readonly object[]): string[] {
   const answers = answersOf(tool);
@@ -40,7 +69,7 @@ function requiredNotes({ conditions, ignored, undecided }: Partial<Adjustment<un
   return present([...present(conditions), ...names, undecided?.reason, undecided?.assumption]);
 }
 
-test('nine of ten summaries of the released calls and the examples have at most three sentences and 80 words', () => {
+test('nine of ten summaries of the released calls and the examples have at most 80 words', () => {
   const summaries = registry.tools.flatMap((tool) => summariesOf(tool, publishedRequestsOf(tool)));
   const long = summaries.filter((summary) => !isShort(summary));
   expect(summaries.length).toBeGreaterThan(200);
@@ -48,6 +77,10 @@ test('nine of ten summaries of the released calls and the examples have at most 
 });
 
 describe.each(registry.tools.map((tool) => [tool.name, tool] as const))('%s', (_, tool) => {
+  test('has at most 30 words per sentence, and no semicolon, in every recorded summary', () => {
+    expect(summariesOf(tool, requestsOf(tool)).flatMap(hardSentencesOf)).toEqual([]);
+  });
+
   test('has short summaries in four of five recorded answers', () => {
     const summaries = summariesOf(tool, requestsOf(tool));
     const long = summaries.filter((summary) => !isShort(summary));

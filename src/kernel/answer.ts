@@ -1,11 +1,12 @@
 /**
  * The answer of a tool, as plain data. Tools, input rules and commands add to this one value, and only
- * `render-answer.ts` words it as `summary`, `assumptions` and `next_steps`. Each text is one whole sentence.
+ * `render-answer.ts` words it as `summary`, `assumptions` and `next_steps`. Each text is one whole sentence,
+ * or a few that must stay together. A sentence has one idea, at most 30 words, and no semicolon.
  */
-import type { Text } from './text.ts';
+import { type Text, text } from './text.ts';
 
 export interface Answer extends Additions {
-  /** The first sentence. It answers all that was asked, states the scope of the verdict, and agrees with the verdict. */
+  /** Answers all that was asked, and states the scope of the verdict. Its first sentence is the conclusion, and agrees with the verdict. */
   readonly outcome: Text;
 }
 
@@ -17,7 +18,7 @@ export interface Additions {
   readonly remedy?: Text | undefined;
   /** Assumptions and gaps that could change the verdict, or the action to take. Always in the summary. */
   readonly conditions?: Items<Text>;
-  /** Input that had no effect, and could not have had one. The summary names all of it in one sentence. */
+  /** Input that had no effect, and could not have had one. The summary names all of it. */
   readonly ignored?: Items<IgnoredInput>;
   /** The model, the method and their other assumptions: the field `assumptions`. */
   readonly details?: Items<Note>;
@@ -38,6 +39,11 @@ export type Note = Text | { readonly minor: Text };
 /** A detail or a next step that a brief result omits. */
 export function minor(note: Text): Note {
   return { minor: note };
+}
+
+/** An outcome that is true only under an assumption, which is a clause. The assumption covers every sentence of it. */
+export function underAssumption(assumption: Text, outcome: Text): Text {
+  return text`The rest of this answer assumes that ${assumption}. ${outcome}`;
 }
 
 /** Returns the report with the additions after its own items. A second remedy becomes a next step. */

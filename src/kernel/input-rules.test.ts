@@ -16,14 +16,14 @@ test('each rule sees the changes of the rules before it', () => {
 
 test("a rule's condition follows the outcome", () => {
   expect(answerAfter([() => ({ change: {}, conditions: ['n1 is the primary.'] })]).summary).toBe(
-    'It survives. Add a node. n1 is the primary.',
+    'It survives. Quorums have 2. Add a node. n1 is the primary.',
   );
 });
 
 test('an undecided request begins with the reason, and states the outcome only with its assumption', () => {
   const undecided = { reason: 'The DCS decides.', assumption: 'the DCS is external' };
   expect(answerAfter([() => ({ change: {}, undecided, remedy: 'Set dcs.' })])).toEqual({
-    summary: 'The DCS decides. Set dcs. If the DCS is external, the answer is: It survives.',
+    summary: 'The DCS decides. Set dcs. The rest of this answer assumes that the DCS is external. It survives.',
     assumptions: ['Quorums have 2.'],
     next_steps: ['Add a node.'],
   });

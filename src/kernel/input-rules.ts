@@ -2,8 +2,8 @@
  * Input rules adjust a valid request that an engine cannot take as it is: a product without a model, an informal node
  * name, a redundant argument. Each rule adds what it assumed or omitted to the answer.
  */
-import { type Additions, type Answer, mergeAdditions, present } from './answer.ts';
-import { listText, type Text, text } from './text.ts';
+import { type Additions, type Answer, mergeAdditions, present, underAssumption } from './answer.ts';
+import { listText, type Text } from './text.ts';
 
 /** A rule adds nothing to the answer only if its change keeps the meaning of the request. */
 export interface Adjustment<Input> extends Additions {
@@ -58,7 +58,7 @@ export function adjustedAnswer(answer: Answer, { additions, undecided }: Adjuste
   const [first, ...others] = undecided;
   if (first === undefined) return { ...mergeAdditions(answer, additions), outcome: answer.outcome };
   const assumed = listText(undecided.map(({ assumption }) => assumption));
-  const conditions = [...others.map(({ reason }) => reason), text`If ${assumed}, the answer is: ${answer.outcome}`];
+  const conditions = [...others.map(({ reason }) => reason), underAssumption(assumed, answer.outcome)];
   // The tool's facts and remedy are true only under the assumption, so they must not precede it.
   const { facts = [], remedy, details = [], nextSteps = [] } = answer;
   const conditional = {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { addToAnswer, minor, withoutMinorNotes } from './answer.ts';
 import { renderAnswer } from './render-answer.ts';
-import { arg, args, call, command, listText, quote, spellText, text } from './text.ts';
+import { arg, args, call, command, listText, quote, sentenceText, spellText, text } from './text.ts';
 
 const sentence = (words: number) => `${'word '.repeat(words - 1)}end.`;
 const ignored = (name: string) => ({ what: `${name} had no effect`, harmlessBecause: `${name} is unused` });
@@ -10,24 +10,20 @@ test('a summary has the outcome, facts, the remedy, conditions and ignored input
   const summaryOf = (answer: object) => renderAnswer({ outcome: 'O.', ...answer }).summary;
   expect(summaryOf({ remedy: 'R.', facts: ['F.'] })).toBe('O. F. R.');
   expect(summaryOf({ ignored: [ignored('a'), ignored('b')], conditions: ['C.'], remedy: 'R.' })).toBe(
-    'O. R. C. a had no effect; b had no effect.',
-  );
-  expect(summaryOf({ ignored: [ignored('a'), ignored('b')] })).toBe(
-    'O. a had no effect: a is unused; b had no effect: b is unused.',
+    'O. R. C. a had no effect: a is unused. b had no effect: b is unused.',
   );
 });
 
 test.each([
-  ['sentences', { facts: ['F1.', 'F2.', 'F3.'], remedy: 'R.' }, 'O. F1. R.', ['F2.', 'F3.', 'D.']],
-  ['words', { facts: [sentence(80), 'F2.'] }, 'O.', [sentence(80), 'F2.', 'D.']],
-  ['words', { facts: [sentence(79)] }, `O. ${sentence(79)}`, ['D.']],
+  [{ facts: ['F1.', 'F2.', 'F3.'], remedy: 'R.' }, 'O. F1. F2. F3. R.', ['D.']],
+  [{ facts: [sentence(80), 'F2.'] }, 'O.', [sentence(80), 'F2.', 'D.']],
+  [{ facts: [sentence(79)] }, `O. ${sentence(79)}`, ['D.']],
   [
-    'words',
     { remedy: sentence(75), ignored: [ignored('a')] },
     `O. ${sentence(75)} a had no effect.`,
     ['a had no effect: a is unused.', 'D.'],
   ],
-])('text beyond the limit of %s opens the assumptions', (_, additions, summary, assumptions) => {
+])('only text beyond 80 words opens the assumptions, case %#', (additions, summary, assumptions) => {
   expect(renderAnswer({ outcome: 'O.', details: ['D.'], ...additions })).toMatchObject({ summary, assumptions });
 });
 
@@ -71,6 +67,9 @@ test.each([
   ],
   [text`Use ${call('read_run')}: ${call('read_run', { limit: 2 })}`, 'Use read_run: read_run {"limit":2}'],
   [text`Run ${command('quorate init')}, then: ${command('quorate scan')}`, 'Run `quorate init`, then: quorate scan'],
+  [sentenceText(text`raise ${arg('a')}`), 'Raise a.'],
+  [sentenceText(text`${arg('a')} is low`), 'a is low.'],
+  [sentenceText(''), ''],
   [text`It logged ${quote('a  "b"=c.')}.`, 'It logged "a  "b"=c.".'],
 ])('%j survives a copy between threads, and is spelled for agents', (value, expected) => {
   expect(spellText(structuredClone(value))).toBe(expected);

@@ -1,14 +1,13 @@
 /**
  * Words an answer. This is the only code that decides the order and the length of a summary, and removes duplicates.
- * It moves and drops whole sentences, and never changes one.
+ * It moves and drops whole texts, and never changes one.
  *
  * The summary has the outcome, facts, the remedy, the conditions and the ignored input, in this order. Only the facts
  * and the reasons for ignored input give way to the length limit, so no limit can hide a condition.
  */
 import { type Answer, type IgnoredInput, present, textOfNote } from './answer.ts';
-import { joinText, type Spelling, spellText, type Text, text } from './text.ts';
+import { type Spelling, spellText, type Text, text } from './text.ts';
 
-const SENTENCES_MAX = 3;
 const WORDS_MAX = 80;
 
 export interface RenderedAnswer {
@@ -27,14 +26,14 @@ export function renderAnswer(answer: Answer, spelling?: Spelling): RenderedAnswe
   const outcome = present([answer.outcome]).filter(isNew);
   const required = present([answer.remedy, ...present(answer.conditions)]).filter(isNew);
   const facts = present(answer.facts).filter(isNew);
-  const ignored = present(answer.ignored).filter((input) => isNew(explained([input])));
-  const hasRoomForReasons = fits([...outcome, ...required, explained(ignored)]);
-  const closing = [...required, hasRoomForReasons ? explained(ignored) : sentenceOf(ignored.map(({ what }) => what))];
+  const ignored = present(answer.ignored).filter((input) => isNew(withReason(input)));
+  const hasRoomForReasons = fits([...outcome, ...required, ...ignored.map(withReason)]);
+  const closing = [...required, ...ignored.map(hasRoomForReasons ? withReason : withoutReason)];
   const overflow = facts.findIndex((_, index) => !fits([...outcome, ...facts.slice(0, index + 1), ...closing]));
   const shown = overflow < 0 ? facts.length : overflow;
   const details = [
     ...facts.slice(shown),
-    ...(hasRoomForReasons ? [] : ignored.map((input) => explained([input]))),
+    ...(hasRoomForReasons ? [] : ignored.map(withReason)),
     ...present(answer.details).map(textOfNote).filter(isNew),
   ];
   const spell = (sentences: readonly Text[]): string[] => present(sentences).map((each) => spellText(each, spelling));
@@ -63,16 +62,16 @@ function createDuplicateFilter(): (sentence: Text) => boolean {
   return (sentence) => seen.size < seen.add(spellText(sentence)).size;
 }
 
-function explained(ignored: readonly IgnoredInput[]): Text {
-  return sentenceOf(ignored.map(({ what, harmlessBecause }) => text`${what}: ${harmlessBecause}`));
+function withReason({ what, harmlessBecause }: IgnoredInput): Text {
+  return text`${what}: ${harmlessBecause}.`;
 }
 
-function sentenceOf(clauses: readonly Text[]): Text {
-  return clauses.length === 0 ? '' : text`${joinText(clauses, '; ')}.`;
+function withoutReason({ what }: IgnoredInput): Text {
+  return text`${what}.`;
 }
 
 /** Measures the spelling for agents, so that every front end shows the same sentences. */
 function fits(sentences: readonly Text[]): boolean {
   const spelled = present(sentences).map((each) => spellText(each));
-  return spelled.length <= SENTENCES_MAX && spelled.join(' ').split(/\s+/).length <= WORDS_MAX;
+  return spelled.join(' ').split(/\s+/).length <= WORDS_MAX;
 }

@@ -7,6 +7,8 @@
  * A text is plain data, so it can cross threads. A string is a text without typed parts, and is never rewritten.
  */
 
+import { capitalize } from './format.ts';
+
 export type Text = string | readonly TextPart[];
 
 export type TextPart = string | TypedPart;
@@ -66,6 +68,12 @@ export function joinText(texts: readonly (Text | undefined)[], separator = ' '):
 /** `a`, `a and b`, `a, b and c`. */
 export function listText(items: readonly Text[], conjunction: 'and' | 'or' = 'and'): Text {
   return joinText([joinText(items.slice(0, -1), ', '), items.at(-1)], ` ${conjunction} `);
+}
+
+/** Makes a sentence of a clause that begins with a word of quorate or a typed part. An empty clause stays empty. */
+export function sentenceText(clause: Text): Text {
+  const [first = '', ...rest] = typeof clause === 'string' ? [clause] : clause;
+  return first === '' ? '' : text`${typeof first === 'string' ? capitalize(first) : [first]}${rest}.`;
 }
 
 export function typedParts(value: Text): TypedPart[] {

@@ -75,7 +75,7 @@ function describeModels(findings: Findings, waitsForWrites: boolean): Answer {
       : required.length > 0
         ? [`guarantees ${nounsOf(required)}`]
         : describeGuarantees(findings);
-  const intersection = 'has R + W > N, so every read reaches a replica that has the last completed write; it ';
+  const intersection = 'has R + W > N, so every read reaches a replica that has the last completed write. It ';
   return { outcome: `${name} ${showsIntersection(findings) ? intersection : ''}${predicate}.`, facts };
 }
 
@@ -84,6 +84,7 @@ type Description = readonly [predicate: string, ...facts: string[]];
 
 const NO_FAULTS = 'Without crashes, partitions or clock skew';
 const ONLY_WITHOUT_FAULTS = 'only in the absence of faults';
+const CAUSE = 'The reason is that';
 const INTERSECTION = 'Every read reaches a replica that has the last completed write.';
 
 function describeMissing({ analysis, missing }: Findings): Description {
@@ -95,8 +96,8 @@ function describeMissing({ analysis, missing }: Findings): Description {
   const models = nounsOf(missing.map(({ model }) => model));
   return [
     worst === undefined
-      ? `guarantees ${models} ${ONLY_WITHOUT_FAULTS}: ${missing[0]?.because}`
-      : `does not guarantee ${models}: ${worst.because}`,
+      ? `guarantees ${models} ${ONLY_WITHOUT_FAULTS}. ${CAUSE} ${missing[0]?.because}`
+      : `does not guarantee ${models}. ${CAUSE} ${worst.because}`,
     worst !== undefined && conditional.length > 0 ? `${NO_FAULTS}, it does guarantee ${nounsOf(conditional)}.` : '',
     guaranteed === '' ? '' : `It ${conditional.length > 0 ? 'always ' : ''}guarantees ${guaranteed}.`,
   ];
@@ -108,12 +109,13 @@ function describeGuarantees({ analysis: { guarantees, guaranteesWithoutFaults, v
   if (worst === undefined) return [`guarantees ${always}`];
   const conditional = strongest(guaranteesWithoutFaults).filter((model) => !guarantees.includes(model));
   const withoutFaults = conditional.length === 0 ? '' : `${NO_FAULTS}, it guarantees ${nounsOf(conditional)}.`;
-  if (always !== '') return [`guarantees ${always} but not ${NOUNS[worst.model]}: ${worst.because}`, withoutFaults];
+  if (always !== '')
+    return [`guarantees ${always} but not ${NOUNS[worst.model]}. ${CAUSE} ${worst.because}`, withoutFaults];
   const fault = violates.find(({ model }) => conditional.includes(model));
   if (fault === undefined)
-    return [`can return stale data, and guarantees none of the consistency models: ${worst.because}`];
+    return [`can return stale data, and guarantees none of the consistency models. ${CAUSE} ${worst.because}`];
   const never = worst.needsFault ? '' : `Even without faults, it lacks ${NOUNS[worst.model]}: ${worst.because}.`;
-  return [`guarantees ${nounsOf(conditional)} ${ONLY_WITHOUT_FAULTS}: ${fault.because}`, never];
+  return [`guarantees ${nounsOf(conditional)} ${ONLY_WITHOUT_FAULTS}. ${CAUSE} ${fault.because}`, never];
 }
 
 function isWaitAssumed({ sticky_sessions: isSticky }: ConsistencyRequest, config: ReplicationConfig): boolean {
@@ -126,15 +128,15 @@ function readPathNote(input: ConsistencyRequest, config: ReplicationConfig): Tex
   const { system, reads } = input;
   if (config.replication === 'leaderless') return '';
   if (config.replicas === 1)
-    return 'This needs each write to be flushed to disk before it is acknowledged; otherwise a crash loses recent writes.';
+    return 'This needs each write to be flushed to disk before it is acknowledged. Otherwise a crash loses recent writes.';
   if (config.reads === 'lease') return 'A lease prevents stale reads only while clock drift stays within its bound.';
   if (config.replication === 'synchronous') {
     return system === undefined && config.reads === 'any'
-      ? 'This needs every replica to apply a write before it is acknowledged; if "synchronous" replicas only log it, reads can be stale (semi_synchronous).'
+      ? 'This needs every replica to apply a write before it is acknowledged. If "synchronous" replicas only log it, reads can be stale (semi_synchronous).'
       : '';
   }
   if (isWaitAssumed(input, config))
-    return text`Pinning a session to a replica does not give read-your-writes; ${arg('sticky_sessions')} here also means that it waits until that replica has applied its writes.`;
+    return text`Pinning a session to a replica does not give read-your-writes. Here, ${arg('sticky_sessions')} also means that it waits until that replica has applied its writes.`;
   const isLeaderAssumed = system !== undefined && reads === undefined && config.reads === 'leader';
   return isLeaderAssumed && config.replication !== 'consensus' && !config.stickySessions
     ? text`Reads from a replica (${arg('reads', 'any')}) can be stale even without faults.`
@@ -175,7 +177,7 @@ function freshness(config: ReplicationConfig, timing: Findings['timing']): strin
   const digits = (value: number): number => (timing.isAssumed ? Number(value.toPrecision(2)) : roundSignificant(value));
   const share = digits(immediateConsistency.value);
   const readers = `of reads${config.stickySessions ? ' in other sessions' : ''} that start when a write completes see it`;
-  const limit = timing.isAssumed ? '; a slow or restarted replica can be stale for much longer' : '';
+  const limit = timing.isAssumed ? '. A slow or restarted replica can be stale for much longer' : '';
   // Rounding must not turn rare stale reads into none.
   if (share === 1) return `With ${timing.source}, over 99% ${readers}${limit}${stalenessConditions(config)}.`;
   const laterMs = formatNumber(digits(visibilityMs.p999.value));
@@ -189,7 +191,7 @@ function stalenessConditions({ replication, replicas, writeQuorum, readsSkipLead
     readsSkipLeader !== true && `the leader serves 1 in ${replicas} reads`,
     writeQuorum > 1 && 'a write is visible on a follower once that follower acknowledges it',
   ].filter((condition) => condition !== false);
-  return conditions.length === 0 ? '' : `; these figures assume that ${conditions.join(', and that ')}`;
+  return conditions.length === 0 ? '' : `. These figures assume that ${conditions.join(', and that ')}`;
 }
 
 /** States where the guarantees end, if any of them depends on the session. */
@@ -283,23 +285,23 @@ function assumptionsOf({ config, analysis, timing, cheapest, product }: Findings
       `The counterexample for ${implied.join(' and ')} shows no reordered write: the definition used here includes monotonic-reads.`,
     ],
     [!hasLeader && versions === 'wall_clock', "A client's clock never goes backward."],
-    [hasLeader, 'A new leader has the longest log of a majority; writes that only the old leader had are lost.'],
+    [hasLeader, 'A new leader has the longest log of a majority. Writes that only the old leader had are lost.'],
     [
       blocksOnAnyFollower(config),
-      'Writes stop while a follower is down; if it is dropped instead, replication is semi-synchronous.',
+      'Writes stop while a follower is down. If it is dropped instead, replication is semi-synchronous.',
     ],
     [reads === 'lease', 'Clock drift stays within the bound that the lease assumes.'],
     [stickySessions, 'A session blocks or fails while no replica has all its earlier reads and writes.'],
     [
       timing?.isAssumed === true && hasLeader && !isTimingGeneric,
-      text`staleness uses default network delays, and is no estimate of replication lag; pass ${arg('latency.lag_ms')} for one.`,
+      text`staleness uses default network delays, and is no estimate of replication lag. Pass ${arg('latency.lag_ms')} for one.`,
     ],
     [timing !== undefined, minor('Staleness ignores read repair and anti-entropy, which make reads fresher.')],
     [timing !== undefined && sloppyQuorum, minor('Staleness assumes that no fallback node is needed.')],
     [timing !== undefined && hasLeader, minor('Latency and staleness count the leader as one of the replicas.')],
     [
       cheapest.length > 0 && product === undefined,
-      'Cheapest means the fewest responses to wait for, with as many reads as writes; one of three or more replicas may fail.',
+      'Cheapest means the fewest responses to wait for, with as many reads as writes. One of three or more replicas may fail.',
     ],
   ];
   return all.filter(([applies]) => applies).map(([, note]) => note);

@@ -42,7 +42,7 @@ export const useSerialConsistency = forCassandra(({ settings = {} }, product) =>
   return {
     change: { settings: { ...values, write: level } },
     conditions: [
-      `Assumed: every write is a lightweight transaction at ${level}; the write level then applies only to its commit.`,
+      `Assumed: every write is a lightweight transaction at ${level}. The write level then applies only to its commit.`,
     ],
   };
 });
@@ -83,7 +83,7 @@ function nameSingleDatacenter({ settings = {} }: ConsistencyRequest, product: Pr
     ? {
         change: {},
         conditions: [
-          text`Assumed: all replicas are in one data center; otherwise pass ${arg('settings.datacenters')}.`,
+          text`Assumed: all replicas are in one data center. Otherwise pass ${arg('settings.datacenters')}.`,
         ],
       }
     : undefined;
@@ -125,7 +125,7 @@ function useReplicationFactor(request: ConsistencyRequest, product: Product): Ad
     return factor === undefined ? undefined : { change: { settings: others } };
   const globalLevels = factors.length > 1 ? asGlobalLevels(values, Math.min(...factors)) : {};
   if (globalLevels !== undefined) {
-    const counted = Object.entries(globalLevels).map(([name, level]) => `; ${values[name]} counts as ${level}`);
+    const counted = Object.entries(globalLevels).map(([name, level]) => `. ${values[name]} counts as ${level}`);
     return {
       change: { replicas: total, settings: { ...others, ...globalLevels } },
       facts: [`N is the replication factor, ${total}${counted.join('')}.`],
@@ -135,7 +135,7 @@ function useReplicationFactor(request: ConsistencyRequest, product: Product): Ad
   if (values.write === 'EACH_QUORUM')
     return {
       change,
-      facts: ['N is the replication factor of one data center; EACH_QUORUM writes reach a quorum in each.'],
+      facts: ['N is the replication factor of one data center. EACH_QUORUM writes reach a quorum in each.'],
     };
   const isLocal = [values.read, values.write].every((level) => String(level).startsWith('LOCAL_'));
   return withDoubt(request, 'with local writes, a read in another data center can be stale at any LOCAL level', {

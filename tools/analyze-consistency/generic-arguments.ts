@@ -82,7 +82,7 @@ function translateReads(request: ConsistencyRequest, product: Product): Adjusted
   const change = { reads: undefined, settings: { ...settings, ...implied } };
   // The caller may mean a default read through any member, which has the opposite answer.
   if (reads === 'any' && product.forwardsReads === true) {
-    const reason = `with default reads, a follower of ${product.title} consults the leader, so its own lag causes no stale read; local reads (${formatSettings(implied)}) can be stale`;
+    const reason = `with default reads, a follower of ${product.title} consults the leader, so its own lag causes no stale read. Local reads (${formatSettings(implied)}) can be stale`;
     return withDoubt(request, reason, { change });
   }
   return { change, conditions: [text`Assumed: ${arg('reads', reads)} means ${formatSettings(implied)}.`] };
@@ -92,8 +92,8 @@ function flagUnsupportedSessions(request: ConsistencyRequest, product: Product):
   const own = productConfig(product.id, request);
   const { reads, stickySessions } = configFrom(request);
   if (reads === 'any' && stickySessions && own.stickySessions !== true) {
-    const reason = `with these settings, nothing in ${product.title} makes a session wait for its own writes, and pinning it to a replica does not do that`;
-    const remedy = text`Check whether the application reads from a node that has applied them; for the guarantees without that, omit ${arg('sticky_sessions')}.`;
+    const reason = `with these settings, nothing in ${product.title} makes a session wait for its own writes. Pinning it to a replica does not do that`;
+    const remedy = text`Check whether the application reads from a node that has applied those writes. For the guarantees without that, omit ${arg('sticky_sessions')}.`;
     return withDoubt(request, reason, { change: {}, remedy });
   }
   return undefined;

@@ -162,7 +162,7 @@ function countLeader({ system, settings, replication = 'leaderless', reads, repl
   return {
     change: { replicas: needed },
     conditions: [
-      text`Assumed: ${arg('replicas', needed)}, the fewest that the other arguments allow; the count includes the leader.`,
+      text`Assumed: ${arg('replicas', needed)}, the fewest that the other arguments allow. The count includes the leader.`,
     ],
   };
 }

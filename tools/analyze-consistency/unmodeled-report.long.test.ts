@@ -33,8 +33,8 @@ test.each<[string, object, RegExp]>([
 
 test.each<[string, object, RegExp]>([
   ['postgres with pgpool', { reads: 'any' }, /differently from plain PostgreSQL. Look up which node/],
-  ['postgres', { reads: 'any', sticky_sessions: true }, /pinning it to a replica does not/],
-  ['etcd', { reads: 'any' }, /causes no stale read; local reads .* can be stale/],
+  ['postgres', { reads: 'any', sticky_sessions: true }, /Pinning it to a replica does not/],
+  ['etcd', { reads: 'any' }, /causes no stale read\. Local reads .* can be stale/],
   ['kubernetes', {}, /caches of Kubernetes/],
   ['cassandra', { settings: { cl: 'LOCAL_QUORUM', datacenters: 2 } }, /first data center, every read reaches/],
   ['cassandra', { settings: { cl: 'LOCAL_ONE', datacenters: 2 } }, /Even within the first data center/],

@@ -29,13 +29,13 @@ const REPLICA_READS =
 /** Each sentence is true of any product that replicates in this mode. */
 const DECIDING_FACTS: Readonly<Record<Mode, string>> = {
   leaderless:
-    'Look up whether this kind of read queries R replicas, and whether a write fails without W acknowledgments: R + W > N prevents stale reads only if both are true, and searches often read one replica, while indexes and views can lag.',
+    'Look up whether this kind of read queries R replicas, and whether a write fails without W acknowledgments. R + W > N prevents stale reads only if both are true. Searches often read one replica, while indexes and views can lag.',
   asynchronous: REPLICA_READS,
   semi_synchronous: REPLICA_READS,
   synchronous:
     'Look up what a commit waits for: a read on a replica can be stale, unless the commit or the read waits until that replica has applied the write, not only logged it.',
   consensus:
-    'Look up how it serves reads: a local read on a follower or a deposed leader can be stale, but a read that first waits for the commit index of a confirmed leader cannot.',
+    'Look up how it serves reads. A local read on a follower or a deposed leader can be stale, but a read that first waits for the commit index of a confirmed leader cannot.',
 };
 
 /** Caches and sticky routing change no outage, but decide what a read returns. */

@@ -1,5 +1,5 @@
 /**
- * Assembles the answer of `analyze_quorum`. The first sentence states the violated properties, or else what holds and
+ * Assembles the answer of `analyze_quorum`. The outcome states the violated properties, or else what holds and
  * what the verdict leaves out. A weakness that was not asked about follows as a warning, together with its remedy.
  */
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
@@ -45,8 +45,8 @@ export function answerOf(analysis: Analysis): Answer {
   const { request, findings, status } = analysis;
   const draft = draftOf(analysis);
   const uncovered = status === 'holds' ? uncoveredRisks(analysis) : [];
-  const scope = uncovered.length === 0 ? '' : `the verdict does not cover ${uncovered.join(', or ')}`;
-  const outcome = text`${joinText([draft.outcome, ...requestedFigures(request, findings), scope], '; ')}.`;
+  const scope = uncovered.length === 0 ? '' : `The verdict does not cover ${uncovered.join(', or ')}.`;
+  const outcome = joinText([text`${draft.outcome}.`, ...requestedFigures(request, findings).map(toSentence), scope]);
   return withAdjacentRemedy({ ...mergeAdditions(draft, commonNotes(analysis)), outcome });
 }
 
@@ -85,14 +85,22 @@ function healthyDraft(analysis: Analysis): Draft {
   const intersects = predicates(analysis, true, ({ kind }) => kind === 'intersection');
   const claim = requirements === '' ? joinText([...intersects, survival], ', and ') : requirements;
   const statesTolerance = requirements === '' || properties.some(({ kind }) => kind === 'failures');
+  // The layout of a product is too long for the parentheses.
+  const { layout } = findings.model.product?.rules ?? {};
+  const sizes = layout === undefined ? describeSizes(findings) : plural(findings.model.system.nodes.length, 'node');
   const advice = status === 'violated' ? violationAdvice(analysis) : warningAdvice(analysis);
   return {
     ...mergeAdditions(advice, {
+      conditions: [describeLayout(layout)],
       facts: [statesTolerance ? undefined : `The cluster ${describeTolerance(findings)}.`],
       details: requirements === '' ? [] : intersects.map((predicate) => minor(text`The cluster ${predicate}.`)),
     }),
-    outcome: text`The cluster (${describeSizes(findings)}) ${claim}`,
+    outcome: text`The cluster (${sizes}) ${claim}`,
   };
+}
+
+function describeLayout(layout: string | undefined): string | undefined {
+  return layout && `Replication: ${layout}.`;
 }
 
 function preventionOf({ request, findings: { remedies, model } }: Analysis): string | undefined {
@@ -127,7 +135,7 @@ function warningAdvice(analysis: Analysis): Additions {
   const advice =
     placement || (risks.includes('node') && prevention && `to survive a node failure, ${prevention}`) || '';
   return {
-    remedy: `Warning: ${present(warnings).join(', and ')}${advice && `; ${advice}`}.`,
+    remedy: `Warning: ${present(warnings).join(', and ')}.${advice && ` ${toSentence(advice)}`}`,
     nextSteps: [text`To require surviving a ${formatList(risks, 'or')} loss, add ${arg('survive', risks)}.`],
   };
 }
@@ -144,7 +152,9 @@ function siteNotes({ request, findings, properties }: Analysis): Additions {
         : furtherSiteSentence(request, findings),
       isStated && findings.now === undefined && !isDetailed ? undefined : toSentence(siteLossClause(request, findings)),
     ],
-    nextSteps: [placement && `The cluster should also survive the loss of any ${domainKind(request)}; ${placement}.`],
+    nextSteps: [
+      placement && `The cluster should also survive the loss of any ${domainKind(request)}. ${toSentence(placement)}`,
+    ],
   };
 }
 
@@ -157,7 +167,7 @@ function outageDraft(analysis: Analysis): Draft {
     membershipNotes(findings),
     siteNotes(analysis),
   );
-  // The first sentence has the layout of a product.
+  // The layout of a product has a sentence of its own.
   const { layout } = model.product?.rules ?? {};
   const sizes = `With all nodes up, the cluster${layout ? '' : ` (${describeSizes(findings)})`} ${describeTolerance(findings)}.`;
   const facts = [...present(notes.facts), model.membership === undefined ? sizes : undefined];
@@ -165,20 +175,20 @@ function outageDraft(analysis: Analysis): Draft {
   if (!now?.reads || !now.writes) {
     const [writes] = present(analysis.properties.map(({ kind, predicate }) => (kind === 'writes' ? predicate : '')));
     const recovery = remedies.recovery && describeRecovery(remedies.recovery);
-    const next = prevention && `${recovery ? 'to' : 'To'} survive this outage next time, ${prevention}`;
+    const next = prevention && `To survive this outage next time, ${prevention}`;
     const placement =
       next || !recovery || remedies.placement?.change.kind !== 'none'
         ? ''
         : placementAdvice(request, model, remedies.placement);
     const steps = joinText(
-      [recovery, next, placement && `to survive the loss of a ${domainKind(request)}, ${placement}`],
-      '; ',
+      [recovery, next, placement && `To survive the loss of a ${domainKind(request)}, ${placement}`],
+      '. ',
     );
     return {
       ...notes,
       facts,
       nextSteps: placement ? [] : notes.nextSteps,
-      outcome: writes === undefined ? clause : text`${clause}; the cluster ${writes}`,
+      outcome: writes === undefined ? clause : text`${clause}. The cluster ${writes}`,
       remedy: remedy ?? (steps && text`${steps}.`),
     };
   }
@@ -188,7 +198,8 @@ function outageDraft(analysis: Analysis): Draft {
   return {
     ...notes,
     facts,
-    outcome: text`${clause}${layout ? ` (${layout})` : ''}${margin}${suffix}`,
+    conditions: [...present(notes.conditions), describeLayout(layout)],
+    outcome: text`${clause}${margin}${suffix}`,
     remedy: degradedRemedy(analysis),
   };
 }
@@ -199,7 +210,7 @@ function degradedRemedy(analysis: Analysis): string | undefined {
   const prevention = preventionOf(analysis);
   const restore = `restore ${listNames([...(request.down ?? []), ...(request.behind ?? [])])} before you stop another node`;
   if (status === 'violated')
-    return toSentence(`${restore}${prevention ? `; to meet the requirement in such an outage, ${prevention}` : ''}`);
+    return toSentence(`${restore}${prevention ? `. To meet the requirement in such an outage, ${prevention}` : ''}`);
   return findings.now?.further_failures === 0 ? `One more failure can stop reads or writes: ${restore}.` : undefined;
 }
 
@@ -242,7 +253,7 @@ function productChangeDraft(analysis: Analysis, change: ProductChange): Draft {
   const isPossible = properties.every(({ kind, holds }) => kind !== 'change' || holds);
   const facts = [isPossible || properties.some(({ kind }) => kind === 'failures') ? duringChange(findings) : undefined];
   const failed = listText(predicates(analysis, false));
-  const suffix = isPossible ? requirementSuffix(analysis) : failed && text`; the cluster also ${failed}`;
+  const suffix = isPossible ? requirementSuffix(analysis) : failed && text`. The cluster also ${failed}`;
   return { ...mergeAdditions(notes, { facts }, siteNotes(analysis)), outcome: text`${outcome}${suffix}` };
 }
 

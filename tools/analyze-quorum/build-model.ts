@@ -74,7 +74,7 @@ function modelOfSizes(request: QuorumRequest): QuorumModel {
     toleranceOf: () => sizes.failureTolerance,
     membership: undefined,
     assumptions: [
-      ...(onlyCopies ? [text`${arg('node_count')} was not given; one node per copy is assumed.`] : []),
+      ...(onlyCopies ? [text`${arg('node_count')} was not given, so one node per copy is assumed.`] : []),
       ...witnessAssumptions(nodes),
     ],
     references: referencesOfFaults(request),
@@ -249,7 +249,7 @@ function withData(votes: Expression, nodes: readonly QuorumNodeSpec[]): Expressi
 function witnessAssumptions(nodes: readonly QuorumNodeSpec[]): string[] {
   return nodes.some(({ witness }) => witness === true)
     ? [
-        'A witness votes but holds no data; each quorum also needs a data node, whose replica is assumed to be up to date.',
+        'A witness votes but holds no data. Each quorum also needs a data node, whose replica is assumed to be up to date.',
       ]
     : [];
 }

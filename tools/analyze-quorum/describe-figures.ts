@@ -8,7 +8,7 @@ import { asksForLoad, asksForStrategy, hasCapacities, isStrategyOptional } from 
 import type { QuorumFindings } from './findings.ts';
 import type { QuorumRequest } from './schema.ts';
 
-/** The figures that the request asks for, which belong in the first sentence. */
+/** The figures that the request asks for, as clauses. They belong to the outcome. */
 export function requestedFigures(request: QuorumRequest, findings: QuorumFindings): string[] {
   const strategy = asksForStrategy(request) ? strategyClause(request, findings) : '';
   return [durabilityClause(findings), strategy, availabilityClause(findings)];
@@ -91,5 +91,5 @@ function formatDowntime(seconds: number): string {
 function durabilityClause({ durability, now }: QuorumFindings): string {
   if (durability === undefined) return '';
   const { annual_loss_probability: loss, mean_time_to_data_loss_hours: hours, nines } = durability;
-  return `${now === undefined ? '' : 'once all copies are restored, '}its annual data loss probability is ${loss.toPrecision(3)} (${nines.toFixed(1)} nines; mean time to data loss ${hours.toPrecision(3)} hours)`;
+  return `${now === undefined ? '' : 'once all copies are restored, '}its annual data loss probability is ${loss.toPrecision(3)} (${nines.toFixed(1)} nines, mean time to data loss ${hours.toPrecision(3)} hours)`;
 }

@@ -1,5 +1,6 @@
 /** Describes the effect of the current outage, and whether a site can be lost. */
 
+import { voters } from '../../src/catalog/products/voting.ts';
 import type { NodeState } from '../../src/engines/audit/cluster.ts';
 import { isSatisfied } from '../../src/engines/quorum/expressions/expression.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
@@ -17,7 +18,7 @@ import { domainKind, domainsOf } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 
 interface Outage {
-  /** A clause on the operations that continue and stop, without a trailing period. */
+  /** The operations that continue and stop, without a trailing period. */
   readonly clause: string;
   /** Present if new members cannot join yet. */
   readonly remedy?: string | undefined;
@@ -43,7 +44,6 @@ export function describeOutage(request: QuorumRequest, { now, model, structure }
     const clause = `${advice} add ${listNames(added)} yet: until new members have caught up, too few are up to form a quorum`;
     return { clause, remedy, warnings: [] };
   }
-  const up = model.system.nodes.length - now.down.length - (now.behind?.length ?? 0);
   const nodeStates = statesOf(model.system, request);
   const rules = model.product?.rulesWith(nodeStates);
   const { isWorstCase = false, groups = [], extent, outageNote } = rules ?? {};
@@ -76,12 +76,25 @@ export function describeOutage(request: QuorumRequest, { now, model, structure }
       ? `reads ${stop} and writes continue`
       : `${staleReads === undefined ? 'reads and writes' : 'writes and consistent reads'} ${stop}`;
   const inSync = now.behind === undefined ? '' : ' and in sync';
-  const count = `${plural(up, 'node')} of ${model.system.nodes.length} ${up === 1 ? 'is' : 'are'} up${inSync}`;
+  const { up, total, noun } = countUp(model, now, rules?.layout);
+  const count = `${plural(up, noun)} of ${total} ${up === 1 ? 'is' : 'are'} up${inSync}`;
   return {
     clause: `${condition}, ${stopped}: ${count}${describeNeed(rules?.layout, structure.write_quorums.smallest, up)}`,
     warnings: present([promotionSentence(request, model), untilCaughtUp(model, now), outageNote, copies]),
     remark: staleReads,
   };
+}
+
+/** Where a plain majority decides, members without a vote are not counted, because they cannot complete a quorum. */
+function countUp(
+  { system, product }: OutageFindings['model'],
+  { down, behind = [] }: NonNullable<OutageFindings['now']>,
+  layout: string | undefined,
+): { readonly up: number; readonly total: number; readonly noun: string } {
+  const all = system.nodes.map(({ id }) => id);
+  const counted = product === undefined || layout !== undefined ? all : voters(product.members).map(({ name }) => name);
+  const up = counted.filter((name) => !down.includes(name) && !behind.includes(name)).length;
+  return { up, total: counted.length, noun: counted.length < all.length ? 'voter' : 'node' };
 }
 
 /** Says what stops in a cluster that tolerates no failure. */
@@ -95,15 +108,15 @@ export function describeSingleFailure({ model, structure }: OutageFindings): str
 }
 
 export function describeAssumedSize({ isSizeAssumed, system }: OutageFindings['model']): string | undefined {
-  return isSizeAssumed ? `The number of nodes was not given; ${system.nodes.length} are assumed.` : undefined;
+  return isSizeAssumed ? `The number of nodes was not given, so ${system.nodes.length} are assumed.` : undefined;
 }
 
 export function describeAssumed(clauses: readonly string[]): string | undefined {
-  return clauses.length === 0 ? undefined : `Assumed: ${clauses.join('; ')}.`;
+  return clauses.length === 0 ? undefined : clauses.map((clause) => `Assumed: ${clause}.`).join(' ');
 }
 
 function describeNeed(layout: string | undefined, quorum: number, up: number): string {
-  if (layout !== undefined) return ` (${layout})`;
+  if (layout !== undefined) return `. Replication: ${layout}`;
   return up < quorum ? `, and a write needs ${quorum}` : '';
 }
 
@@ -160,10 +173,10 @@ export function siteLossClause(request: QuorumRequest, findings: OutageFindings)
   if (zones === undefined) return '';
   const siteLoss = model.product?.rules.siteLoss;
   if (siteLoss !== undefined) return now === undefined ? capitalize(siteLoss) : `With all nodes up, ${siteLoss}`;
-  if (zones === 0) return `It does not survive the loss of ${fatalSites(request, findings)}`;
+  if (zones === 0) return `The cluster does not survive the loss of ${fatalSites(request, findings)}`;
   const kind = domainKind(request);
   const limit = fatalOuter.length === 0 ? '' : `, but not of the enclosing ${fatalOuter.join(' and ')}`;
-  const subject = now === undefined ? 'It' : 'With all nodes up, it';
+  const subject = now === undefined ? 'The cluster' : 'With all nodes up, the cluster';
   return `${subject} survives the loss of any ${zones === 1 ? kind : `${zones} ${kind}s`}${limit}`;
 }
 
@@ -186,10 +199,10 @@ export function furtherSiteSentence(request: QuorumRequest, { model, structure, 
   const fatal = domainsOf('zone', model.system, request)
     .filter((domain) => !survivesEach(model, states, [domain]))
     .flatMap(([first = 0]) => zones[nodes[first]?.zone ?? 0]?.id ?? []);
-  if (fatal.length === 0) return `It survives the further loss of any one ${kind}.`;
+  if (fatal.length === 0) return `The cluster survives the further loss of any one ${kind}.`;
   const names =
     fatal.length > LISTED_NAMES_MAX ? `any of ${fatal.length} ${kind}s` : `${kind} ${formatList(fatal, 'or')}`;
-  return `The further loss of ${names} can stop it.`;
+  return `The further loss of ${names} can stop the cluster.`;
 }
 
 /** Returns every zone whose loss stops reads or writes. The resilience search finds only one. */
@@ -200,7 +213,7 @@ function fatalZones({ nodes, zones, reads, writes }: QuorumSystem): string[] {
   });
 }
 
-/** A clause that says how to survive the loss of a site; empty if no verified change does. */
+/** Says how to survive the loss of a site, in lowercase and without a final period. Empty if no verified change does. */
 export function placementAdvice(
   request: QuorumRequest,
   { system, product }: OutageFindings['model'],
@@ -208,13 +221,13 @@ export function placementAdvice(
 ): string {
   if (remedy === undefined) return '';
   if (remedy.change.kind !== 'spread')
-    return present([describeSettings(remedy), product?.rules.siteRemedy?.effect]).join('; ');
+    return present([describeSettings(remedy), capitalize(product?.rules.siteRemedy?.effect ?? '')]).join('. ');
   const kind = domainKind(request);
   const zoneCount = new Set(system.nodes.map(({ zone }) => zone)).size;
   const spread = [remedy.change.sizes.join(' + '), describeSettings(remedy)].filter(Boolean).join(', and ');
   if (zoneCount === 1) return `use three ${kind}s, e.g. ${spread}`;
   return zoneCount === 2
-    ? `no placement in two ${kind}s can: add a voter in a third, e.g. ${spread}`
+    ? `add a voter in a third ${kind}, e.g. ${spread}. Two ${kind}s are not enough, however the voters are placed`
     : `distribute the members as ${spread}`;
 }
 

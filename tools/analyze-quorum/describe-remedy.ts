@@ -41,7 +41,7 @@ function describeLayout(change: LayoutChange, request: QuorumRequest, { system }
     case 'raise_priority':
       return `raise the priority of ${formatList(change.ids)} above 0`;
     case 'make_full_member':
-      return `make ${formatList(change.ids)} a voting member that has data and can be promoted`;
+      return `make ${formatList(change.ids)} ${change.ids.length === 1 ? 'a voting member that has' : 'voting members that have'} data and can be promoted`;
     case 'spread':
       return `spread the voters over ${plural(change.sizes.length, kind)} as ${change.sizes.join(' + ')}`;
     case 'add_service_nodes':

@@ -123,7 +123,7 @@ const LIMIT_NAMES = { loadLimit: 'load_limit', networkLimit: 'network_limit', la
 export function describeNoStrategy(result: Exclude<StrategyResult, { feasible: true }>): Text {
   if (result.feasible === undefined || result.limit === undefined) return result.because;
   const { name, requested, minimum } = result.limit;
-  return text`${arg(LIMIT_NAMES[name])} ${formatNumber(requested)} cannot be met; the lowest possible value is ${formatNumber(minimum)}`;
+  return text`${arg(LIMIT_NAMES[name])} ${formatNumber(requested)} cannot be met: the lowest possible value is ${formatNumber(minimum)}`;
 }
 
 /** The defaults assumed for the workload and capacities. */

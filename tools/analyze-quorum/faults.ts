@@ -34,7 +34,8 @@ export function faultsOf(request: QuorumRequest): FaultParameters {
     requiredIntersection: overlapPerFault * byzantineFaults + 1,
     // In the hybrid model the overlap limits only the Byzantine failures, not the total.
     toleranceOf: model === 'hybrid' ? UNLIMITED : (shared) => Math.max(0, Math.floor((shared - 1) / overlapPerFault)),
-    assumptions: requested === undefined ? [text`${arg(argument)} was not given; one Byzantine node is assumed.`] : [],
+    assumptions:
+      requested === undefined ? [text`${arg(argument)} was not given, so one Byzantine node is assumed.`] : [],
   };
 }
 

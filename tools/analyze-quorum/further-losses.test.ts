@@ -18,7 +18,7 @@ test.each<[object, string, RegExp]>([
     'holds',
     /survives the further loss of any site/,
   ],
-  [{ node_count: 3, down: ['n3'], node_availability: 0.99 }, 'holds', /after this outage, its long-term availability/],
+  [{ node_count: 3, down: ['n3'], node_availability: 0.99 }, 'holds', /After this outage, its long-term availability/],
 ])('a majority with %j is %s', async (input, verdict, summary) => {
   for (const system of ['etcd', undefined])
     expect(await resultOf({ system, ...input })).toMatchObject({ verdict, summary: expect.stringMatching(summary) });

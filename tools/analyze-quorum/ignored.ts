@@ -102,7 +102,7 @@ function ignoredNodeFields(request: QuorumRequest, model: QuorumModel): IgnoredA
           '.host',
         ),
       ],
-      'only the largest failure domain is analyzed; pass the smaller one as zone in a second call',
+      'only the largest failure domain is analyzed. Pass the smaller one as zone in a second call',
     ),
     ...ignoredWhen(true, overridden, 'read_capacity and write_capacity override it'),
     ...ignoredWhen(

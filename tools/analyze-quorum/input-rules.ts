@@ -206,7 +206,7 @@ function assumeCassandraRacks(request: QuorumRequest): Adjusted {
   const change = { ...readings[0] };
   const assumption = 'the sites are racks of one data center';
   const asDataCenters = arg('settings.sites', 'datacenters');
-  if (!isUndecided) return { change, conditions: [text`Assumed: ${assumption}; otherwise set ${asDataCenters}.`] };
+  if (!isUndecided) return { change, conditions: [text`Assumed: ${assumption}. Otherwise, set ${asDataCenters}.`] };
   return {
     change,
     remedy: text`Set ${arg('settings.sites', 'racks')} or ${asDataCenters}.`,
@@ -222,7 +222,7 @@ function noteVoterCleanup(request: QuorumRequest): Adjusted {
   return {
     change: {},
     conditions: [
-      `The removal of dead voters (${listSettings(names)}) is not modeled: a dead node counts toward the majority until it is removed, and the answer takes the given nodes as all the voters.`,
+      `The removal of dead voters (${listSettings(names)}) is not modeled. A dead node counts toward the majority until it is removed, and the answer takes the given nodes as all the voters.`,
     ],
   };
 }
@@ -292,14 +292,14 @@ function assumeExternalDcs(request: QuorumRequest): Adjusted {
   if (commonVerdict(request, readings) === 'violated')
     return {
       change,
-      conditions: ['Assumed: the DCS runs elsewhere; the verdict is the same if it runs on these two nodes.'],
+      conditions: ['Assumed: the DCS runs elsewhere. The verdict is the same if it runs on these two nodes.'],
     };
   return {
     change,
-    remedy: text`Set ${arg('settings.dcs', 'colocated')} or ${arg('settings.dcs', 'external')}; on these two nodes, losing either one stops writes.`,
+    remedy: text`Set ${arg('settings.dcs', 'colocated')} or ${arg('settings.dcs', 'external')}. On these two nodes, losing either one stops writes.`,
     undecided: {
       reason: 'The verdict depends on where the DCS (etcd, Consul, Kubernetes) runs.',
-      assumption: 'it runs elsewhere',
+      assumption: 'the DCS runs elsewhere',
     },
   };
 }

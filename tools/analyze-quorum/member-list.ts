@@ -101,7 +101,7 @@ function compareSize(
     return { change, conditions: [`Assumed: the other nodes have joined the ${listed}.`] };
   return {
     change,
-    remedy: 'Correct one of them; a stopped member counts until it is removed.',
+    remedy: 'Correct one of them. A stopped member counts until it is removed.',
     undecided: {
       reason: `There is no verdict, because the request has ${plural(size, 'node')}, but ${listed}.`,
       assumption: `the cluster has ${plural(size, 'member')}`,

@@ -49,10 +49,10 @@ test.each<[string, object | undefined, string, string]>([
 
 test.each<[string, number | undefined, object | undefined, string, string]>([
   ['kafka', 3, undefined, 'holds', 'Assumed: replication.factor=3'],
-  ['kafka', 3, { 'log.dirs': '/k' }, 'unknown', 'If replication.factor=1'],
-  ['redpanda', 3, { acks: 'all' }, 'unknown', 'If replication.factor=1'],
+  ['kafka', 3, { 'log.dirs': '/k' }, 'unknown', 'assumes that replication.factor=1'],
+  ['redpanda', 3, { acks: 'all' }, 'unknown', 'assumes that replication.factor=1'],
   ['cassandra', 3, { consistency: 'QUORUM' }, 'unknown', 'violated with replication_factor=1'],
-  ['rabbitmq', 3, { 'listeners.tcp.default': 5672 }, 'unknown', 'If queue_type=classic'],
+  ['rabbitmq', 3, { 'listeners.tcp.default': 5672 }, 'unknown', 'assumes that queue_type=classic'],
   ['redis-cluster', 6, { appendonly: 'yes' }, 'unknown', 'violated with cluster-replicas=0'],
   ['clickhouse', 4, { insert_quorum: 2, keeper: 'external' }, 'unknown', 'violated with replication_factor=2'],
   ['clickhouse', 3, { insert_quorum: 2, keeper: 'external' }, 'holds', 'one shard'],

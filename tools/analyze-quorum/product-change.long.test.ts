@@ -21,7 +21,7 @@ test.each([
   [change('etcd', 'abcde', 'abcdef', 'e'), 'violated', /etcd before 3\.5\.30 and 3\.6\.11 rejects a new member/],
   [change('etcd', 'abc', 'abcd', 'c'), 'violated', /^By default, etcd rejects a new member(?!.*survives)/],
   [change('pd', 'abcde', 'abcdef', 'e'), 'violated', /rejects a new member/],
-  [change('consul', 'abc', 'abcd', 'c'), 'holds', /without c, it survives 0 more failures/],
+  [change('consul', 'abc', 'abcd', 'c'), 'holds', /Without c, it survives 0 more failures/],
   [change('consul', 'abc', 'ab', 'bc'), 'violated', /cannot commit any membership change/],
   [change('consul', 'abc', 'ab', 'c'), 'holds', /in one step/],
   [{ ...change('zookeeper', 'abc', 'abcde'), settings: { reconfigEnabled: true } }, 'holds', /in one step\./],

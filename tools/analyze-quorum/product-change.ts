@@ -69,7 +69,7 @@ export function obstacleOf(change: ProductChange, now: QuorumReport['now']): Ans
   if (lacksQuorum(from))
     return {
       outcome: `${title} cannot commit any membership change now: the quorum is ${shortfall(from)}`,
-      remedy: text`Restore the quorum first; if those members are permanently lost, use ${call('plan_recovery')} with scenario quorum-lost.`,
+      remedy: text`Restore the quorum first. If those members are permanently lost, use ${call('plan_recovery')} with scenario quorum-lost.`,
     };
   if (lacksQuorum(to))
     return {
@@ -83,7 +83,7 @@ export function obstacleOf(change: ProductChange, now: QuorumReport['now']): Ans
     return {
       outcome: `${title} cannot make this change in one step without ${change.missingFlag}=true, which is off by default`,
       remedy:
-        'Enable it; otherwise each server must restart with the new member list, and changing several members that way can lose data.',
+        'Enable it. Otherwise, each server must restart with the new member list, and changing several members that way can lose data.',
     };
   const staying = from.filter((id) => to.includes(id) && now?.down.includes(id) === true);
   if (reconfiguration?.addsOnlyIfHealthy !== true || added.length === 0 || staying.length === 0) return undefined;
@@ -110,7 +110,7 @@ export function describeProductChange(change: ProductChange, now: QuorumReport['
   const missing = to.filter((id) => change.from.includes(id) && unavailableIn(now).includes(id));
   const spare = to.length - missing.length - majorityOf(to.length);
   const margin =
-    missing.length === 0 ? '' : `; without ${listNames(missing)}, it survives ${plural(spare, 'more failure')}`;
+    missing.length === 0 ? '' : `. Without ${listNames(missing)}, it survives ${plural(spare, 'more failure')}`;
   const hasLearners = reconfiguration.catchesUpFirst && change.added.length > 0;
   return {
     outcome: isOneStep

@@ -129,7 +129,7 @@ function callsAfterAdvice(call: Call, summary: string): { readonly call: Call; r
   )?.[1];
   const placement =
     /(?:, e\.g\.|members as) (\d+ \+ .*?)\.(?: |$)/.exec(summary)?.[1] ??
-    /([Ss]et \S+=[^;]*); each data center/.exec(summary)?.[1] ??
+    /([Ss]et \S+=[^;]*)\. Each data center/.exec(summary)?.[1] ??
     /loss of (?:site|zone|any site|any zone)[^.;]*[.;] ([Ss]et \S+=.*?)\.(?: |$)/.exec(summary)?.[1];
   const survive = [...new Set([...(call.survive ?? []), 'zone'])];
   // Advice that answers a warning must also hold once surviving a failure is required.

@@ -1,4 +1,4 @@
-/** The first two sentences state the outcome and a remedy. The expected sizes follow from majorities. */
+/** The first four sentences state the outcome and a remedy. The expected sizes follow from majorities. */
 import { expect, test } from 'vitest';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import type { QuorumReport } from './schema.ts';
@@ -16,32 +16,32 @@ const PRIORITY_ZERO = [{ id: 'a' }, { id: 'b', priority: 0 }, { id: 'c', priorit
 const FOUR = ['n1', 'n2', 'n3', 'n4'];
 
 test.each<[string, object, RegExp]>([
-  ['etcd', { node_count: 2, down: ['n1'] }, /a write needs 2\. Restore n1 \(.*run 3 nodes instead of 2$/],
-  ['etcd', { down: ['n1', 'n2'] }, /Restore n1 or n2 \(.*run 5 nodes instead of 3$/],
-  ['etcd', { down: ['n1', 'n2', 'n3'] }, /Restore n1 and n2 \(.*run 7 nodes instead of 3$/],
-  ['etcd', { down: ['n1'] }, /continue.*restore n1 before you stop another node$/],
+  ['etcd', { node_count: 2, down: ['n1'] }, /a write needs 2\. Restore n1 \(.*run 3 nodes instead of 2\./],
+  ['etcd', { down: ['n1', 'n2'] }, /Restore n1 or n2 \(.*run 5 nodes instead of 3\./],
+  ['etcd', { down: ['n1', 'n2', 'n3'] }, /Restore n1 and n2 \(.*run 7 nodes instead of 3\./],
+  ['etcd', { down: ['n1'] }, /continue.*restore n1 before you stop another node\./],
   ['etcd', { node_count: 5, down: ['n1'] }, /1 more may fail\. With all nodes up/],
   [
     'etcd',
     { node_count: 3, failure_tolerance: 2 },
-    /not survive 2 failures \(it survives 1 failure.*run 5 nodes instead of 3$/,
+    /not survive 2 failures \(it survives 1 failure.*run 5 nodes instead of 3\./,
   ],
-  ['etcd', { node_count: 2 }, /one node failure can stop.*run 3 nodes instead of 2$/],
+  ['etcd', { node_count: 2 }, /one node failure can stop.*run 3 nodes instead of 2\./],
   ['etcd', { node_count: 2, node_availability: 0.9 }, /availability is 0\.81/],
-  ['etcd', { node_count: 3, failure_tolerance: 1 }, /survives 1 failure\. $/],
-  ['etcd', { sites: { a: 2, b: 1 }, down: ['a'] }, /over 3 sites as 1 \+ 1 \+ 1$/],
-  ['etcd', { sites: { a: 1, b: 1, c: 1 }, down: ['a', 'b'] }, /Restore a or b .*5 nodes.*using 2 more sites$/],
+  ['etcd', { node_count: 3, failure_tolerance: 1 }, /survives 1 failure\.$/],
+  ['etcd', { sites: { a: 2, b: 1 }, down: ['a'] }, /over 3 sites as 1 \+ 1 \+ 1\./],
+  ['etcd', { sites: { a: 1, b: 1, c: 1 }, down: ['a', 'b'] }, /Restore a or b .*5 nodes.*using 2 more sites\./],
   ['etcd', { sites: { a: 1, b: 1, c: 1 }, down: ['b'] }, /restore b before/],
-  ['etcd', { down: ['n1'], survive: ['node'] }, /continue, but .* not meet.*\. Restore n1.*run 5 nodes instead of 3$/],
+  ['etcd', { down: ['n1'], survive: ['node'] }, /continue, but .* not meet.*\. Restore n1.*run 5 nodes instead of 3\./],
   ['minio', { sites: { host1: 2, host2: 2 }, down: ['host2'] }, /Restore host2 \(/],
-  ['cockroachdb', { node_count: 5, down: ['n4', 'n5'] }, /next time, set num_replicas=5$/],
-  ['tikv', { node_count: 3, failure_tolerance: 2 }, /run 5 nodes instead of 3 and set max-replicas=5$/],
-  ['sentinel', { nodes: TWO_SENTINELS, down: ['a'] }, /add 1 sentinel node, using 1 more host$/],
+  ['cockroachdb', { node_count: 5, down: ['n4', 'n5'] }, /next time, set num_replicas=5\./],
+  ['tikv', { node_count: 3, failure_tolerance: 2 }, /run 5 nodes instead of 3 and set max-replicas=5\./],
+  ['sentinel', { nodes: TWO_SENTINELS, down: ['a'] }, /add 1 sentinel node, using 1 more host\./],
   ['kafka', { replication_factor: 2, down: ['n3'] }, /continue if __consumer_offsets.*restore n3/],
   [
     'kafka',
     { down: ['n3'], replication_factor: 3, settings: { 'offsets.topic.replication.factor': 3 } },
-    /continue \([^)]*\), and 1 more/,
+    /continue, and 1 more/,
   ],
   ['kafka', { down: ['n3'], no_write_loss: true }, /can lose an acknowledged.*set acks=all, .* min.insync.replicas=2/],
   [
@@ -54,29 +54,29 @@ test.each<[string, object, RegExp]>([
   [
     'mongodb psa',
     { down: ['n2'], settings: { w: 'majority' } },
-    /are up\. .*make n3 a voting member that has data and can be promoted$/,
+    /are up\. .*make n3 a voting member that has data and can be promoted\./,
   ],
-  ['redis sentinel', { node_count: 2, down: ['n1'], settings: { sentinels: 2 } }, /run 3 nodes instead of 2$/],
-  ['cassandra', { replication_factor: 3, settings: { cl: 'ONE' } }, /stale reads.*set write=QUORUM and read=QUORUM$/],
-  ['cassandra', { down: ['n1'], settings: { rf: 3, write: 'ALL', read: 'ONE' } }, /write=QUORUM and read=QUORUM$/],
-  ['mongodb', { nodes: PRIORITY_ZERO, survive: ['node'] }, /To fix this, raise the priority of b above 0$/],
-  ['patroni', { no_write_loss: true }, /set synchronous_mode=on and synchronous_mode_strict=true$/],
+  ['redis sentinel', { node_count: 2, down: ['n1'], settings: { sentinels: 2 } }, /run 3 nodes instead of 2\./],
+  ['cassandra', { replication_factor: 3, settings: { cl: 'ONE' } }, /stale reads.*set write=QUORUM and read=QUORUM\./],
+  ['cassandra', { down: ['n1'], settings: { rf: 3, write: 'ALL', read: 'ONE' } }, /write=QUORUM and read=QUORUM\./],
+  ['mongodb', { nodes: PRIORITY_ZERO, survive: ['node'] }, /To fix this, raise the priority of b above 0\./],
+  ['patroni', { no_write_loss: true }, /set synchronous_mode=on and synchronous_mode_strict=true\./],
   [
     'patroni',
     { no_write_loss: true, settings: { synchronous_mode: 'on' } },
-    /can lose.*set synchronous_mode_strict=true$/,
+    /can lose.*set synchronous_mode_strict=true\./,
   ],
-  ['clickhouse', { replication_factor: 3, no_write_loss: true }, /To fix this, set insert_quorum=auto$/],
+  ['clickhouse', { replication_factor: 3, no_write_loss: true }, /To fix this, set insert_quorum=auto\./],
   [
     'qdrant',
     { down: ['n1'], settings: { replication_factor: 3, write_consistency_factor: 3 } },
-    /time, set write_consistency_factor=2$/,
+    /time, set write_consistency_factor=2\./,
   ],
-  ['pulsar', { down: ['n1'], settings: { ensemble_size: 3, write_quorum: 2 } }, /time, set ensemble_size=2$/],
+  ['pulsar', { down: ['n1'], settings: { ensemble_size: 3, write_quorum: 2 } }, /time, set ensemble_size=2\./],
   [
     'pulsar',
     { down: ['n1'], settings: { ensemble_size: 3, write_quorum: 3 } },
-    /time, set ensemble_size=2 and write_quorum=2$/,
+    /time, set ensemble_size=2 and write_quorum=2\./,
   ],
   ['pulsar', { settings: { ensemble_size: 2, write_quorum: 3 } }, /^BookKeeper rejects .*no verdict/],
   [
@@ -84,16 +84,20 @@ test.each<[string, object, RegExp]>([
     { replication_factor: 1, survive: ['node'], no_write_loss: true },
     /^[^.]*stops every partition[^.]*can lose an acknowledged write\./,
   ],
-  ['vault', { node_count: 7, down: FOUR }, /run 9 nodes instead of 7$/],
-  ['vault', { node_count: 7, down: FOUR, settings: { cleanup_dead_servers: true, min_quorum: 3 } }, /plan_recovery\)$/],
+  ['vault', { node_count: 7, down: FOUR }, /run 9 nodes instead of 7\./],
+  [
+    'vault',
+    { node_count: 7, down: FOUR, settings: { cleanup_dead_servers: true, min_quorum: 3 } },
+    /plan_recovery\)\./,
+  ],
   [
     'elasticsearch 6',
     { node_count: 2, settings: { minimum_master_nodes: 1 } },
-    /allows split brain\. \S+ 1 allows.*set it to 2$/,
+    /allows split brain\. \S+ 1 allows.*Set it to 2\./,
   ],
 ])('%s with %j', async (system, request, answer) => {
   const { summary } = await resultOf({ system, ...request });
-  expect(summary.split(/\.(?: |$)/, 2).join('. ')).toMatch(answer);
+  expect(summary.split(/(?<=\.) /, 4).join(' ')).toMatch(answer);
 });
 
 test.each<[object, string]>([
@@ -122,4 +126,11 @@ test.each<[object, string]>([
 ])('a fact about %j that the summary has no room for is in the assumptions: %s', async (request, phrase) => {
   const { assumptions } = await resultOf({ ...request, response_format: 'brief' });
   expect(assumptions.join(' ')).toContain(phrase);
+});
+
+test('an outage counts only the voters, because observers cannot complete a quorum', async () => {
+  const nodes = ['1', '2', '3', '4', '5'].map((id) => ({ id, ...(id > '3' && { role: 'observer' }) }));
+  const { summary } = await resultOf({ system: 'zookeeper', nodes, down: ['1', '2'] });
+  expect(summary).toContain('stop: 1 voter of 3 is up, and a write needs 2.');
+  expect(summary).toContain('make 4 and 5 voting members that have data');
 });

@@ -25,7 +25,7 @@ export function unmodeledReport(request: QuorumRequest): Report | undefined {
   if (system === undefined || !isOutsideModel(system)) return undefined;
   const nodes = nodesOfRequest(request)?.length ?? factor ?? DEFAULT_NODE_COUNT;
   const base = baseOfVariant(system);
-  const generic = text`For a majority, repeat the call without ${arg('system')} and ${arg('settings')}; otherwise add the rule as ${arg('reads')} and ${arg('writes')}, e.g. "n1 + n2" for either node or "n1 * n2" for both.`;
+  const generic = text`For a majority, repeat the call without ${arg('system')} and ${arg('settings')}. Otherwise, add the rule as ${arg('reads')} and ${arg('writes')}, e.g. "n1 + n2" for either node or "n1 * n2" for both.`;
   const verdict = unknown({
     ...NOT_COMPUTED,
     outcome: `${system} is not modeled, so there is no verdict, and nothing was computed for it.`,
@@ -77,7 +77,7 @@ export function unavailableReport(request: QuorumRequest): Report | undefined {
   const { message, expected: formula = '', nextStep } = model.failure;
   const nodes = nodesOfRequest(request)?.length ?? DEFAULT_NODE_COUNT;
   const isDefault = Object.keys(request.settings ?? {}).length === 0 && request.replication_factor === undefined;
-  const outcome = `For ${request.system}${isDefault ? ' with the default settings' : ''} (${formula}), ${message}.`;
+  const outcome = `For ${request.system}${isDefault ? ' with the default settings' : ''}, ${message}. Replication: ${formula}.`;
   return {
     ...emptyReport(violated({ outcome, remedy: nextStep, basis: 'proof', exercised: { nodes } }), nodes, formula),
     checks: { available_now: false },

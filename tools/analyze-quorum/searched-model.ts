@@ -41,7 +41,7 @@ export function modelOfSearch(request: QuorumRequest, budget: Budget, progress: 
       formula: `best of ${exhaustive ? 'all ' : ''}${candidates} systems that use each node at most once; writes are the dual of reads`,
       requestedTolerance: minimumResilience,
       assumptions: [
-        'The search covers systems whose read expression uses each node at most once; writes are their dual.',
+        'The search covers systems whose read expression uses each node at most once. Writes are their dual.',
       ],
       references: ['whittaker2021', 'naor1998'],
     },

@@ -113,7 +113,7 @@ test.each<[object, reads: boolean, writes: boolean]>([
 });
 
 test.each<[object, string, RegExp]>([
-  [outage('kafka', 3, 2), 'unknown', /broker,controller, .* stop.* If process.roles=broker, .*continue/],
+  [outage('kafka', 3, 2), 'unknown', /broker,controller, .* stop.* assumes that process.roles=broker\. .*continue/],
   [outage('kafka', 3, 1, { ...TWO_VOTERS, 'process.roles': 'broker' }), 'unknown', /counts 0 controllers/],
   [outage('kafka', 2, 1, TWO_VOTERS), 'violated', /2 of 2 controllers needed/],
   [outage('kafka', 3, 1, TWO_VOTERS), 'unknown', /^controller.quorum.voters lists 2 voters/],
@@ -123,9 +123,9 @@ test.each<[object, string, RegExp]>([
     /min.insync.replicas=2, writes can stop/,
   ],
   [outage('kafka', 3, 1), 'holds', /^With n1 down/],
-  [outage('cassandra', 2, 1), 'unknown', /LOCAL_QUORUM, .*If write=LOCAL_ONE/],
+  [outage('cassandra', 2, 1), 'unknown', /LOCAL_QUORUM, .*assumes that write=LOCAL_ONE/],
   [outage('cassandra', 3, 1), 'holds', /does not cover stale reads.*Assumed: replication_factor=3/],
-  [outage('ceph', 2, 1, { size: 2, min_size: 1 }), 'unknown', /with monitors=colocated/],
+  [outage('ceph', 2, 1, { size: 2, min_size: 1 }), 'unknown', /With monitors=colocated/],
   [outage('clickhouse', 2, 1), 'unknown', /keeper=colocated, writes can stop/],
   [outage('nats', 3, 1), 'violated', /next time, set num_replicas=3.*Assumed: num_replicas=1/],
   [{ system: 'kafka', sites: { a: 2, b: 2 }, replication_factor: 4 }, 'holds', /losing one site can stop it/],
@@ -179,7 +179,7 @@ test.each<[object, string, RegExp]>([
     /writes stop for all queues/,
   ],
   [outage('cloudnative-pg', 3, 2, { minSyncReplicas: 1 }), 'holds', /can be lost(?!.*had no effect)/],
-  [{ system: 'etcd', sites: { a: 3 } }, 'holds', /use three sites, e.g. 1 \+ 1 \+ 1/],
+  [{ system: 'etcd', sites: { a: 3 } }, 'holds', /Use three sites, e.g. 1 \+ 1 \+ 1/],
   [outage('cassandra', 2, 1, { rf: 1, write: 'ANY' }), 'violated', /reads can stop .* and writes continue/],
   [outage('pulsar', 5, 2, { Qw: 3, Qa: 2 }), 'holds', /needs 2 of the 3 bookies.*can fail to load/],
   [{ system: 'pulsar', sites: { a: 2, b: 2, c: 2 }, settings: { Qw: 3 } }, 'holds', /MinNumRacksPerWriteQuorum=3/],

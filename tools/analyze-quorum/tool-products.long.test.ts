@@ -109,7 +109,7 @@ test.each<[object, reads: boolean, writes: boolean]>([
 test('sizes and intersection refer to one replica group, and the summary states the placement', async () => {
   const { summary, quorum_size: size, checks } = await resultOf({ system: 'cassandra', node_count: 9 });
   expect([size, checks.quorums_intersect]).toEqual([1, false]);
-  expect(summary).toContain('replication_factor=3; a token range may be on any 3 nodes.');
+  expect(summary).toContain('replication_factor=3. Assumed: a token range may be on any 3 nodes.');
 });
 
 test('checks name what holds and what does not', async () => {
@@ -218,7 +218,7 @@ test.each<[string, string[], string[], boolean]>([
 
 test('the outcome for an unknown role follows the condition under which it is true', async () => {
   const { summary } = await resultOf({ system: 'vault', nodes: roles('voter', 'voter', 'gateway'), down: ['n1'] });
-  expect(summary).toMatch(/\(n3\) vote and hold data, the answer is: With n1 down/);
+  expect(summary).toMatch(/\(n3\) vote and hold data\. With n1 down/);
 });
 
 const OFFSETS = 'offsets.topic.replication.factor';
@@ -257,7 +257,7 @@ test.each([
     replication_factor: factor,
   });
   expect(summary).toContain(layout);
-  expect([summary, ...assumptions].join().includes('a higher num_replicas does')).toBe(factor <= nodes);
+  expect([summary, ...assumptions].join().includes('A higher num_replicas does')).toBe(factor <= nodes);
 });
 
 test.each<[RegExp, object, object]>([

@@ -120,7 +120,7 @@ test.each([
     return (await resultOf({ system: 'cassandra', sites, settings: { consistency }, down: ['west'] })).summary;
   };
   const summary = await summaryAt(level);
-  expect(summary).toMatch(new RegExp(`set write=${local} and read=${local}; .* can lose writes`));
+  expect(summary).toMatch(new RegExp(`set write=${local} and read=${local}\\. .* can lose writes`));
   expect(summary).not.toContain('voter');
   expect(await summaryAt(local)).toContain('reads and writes continue');
 });

@@ -52,5 +52,7 @@ export function describeDecisive(decisive: readonly DecisiveSetting[]): string {
 /** Returns a sentence, unless no name resembles a known one. */
 export function suggestSpelling(decisive: readonly DecisiveSetting[]): string | undefined {
   const variant = decisive.find(({ resembles }) => resembles !== undefined);
-  return variant && `If ${variant.name} means ${variant.resembles}, repeat the call with that name; otherwise omit it.`;
+  return (
+    variant && `If ${variant.name} means ${variant.resembles}, repeat the call with that name. Otherwise, omit it.`
+  );
 }

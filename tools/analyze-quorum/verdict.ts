@@ -1,6 +1,6 @@
 /** The verdict on a quorum system. Each property is decided by an exact computation, so the basis is `proof`. */
-import { type Answer, addToAnswer, mergeAdditions, present } from '../../src/kernel/answer.ts';
-import { formatList } from '../../src/kernel/format.ts';
+import { type Answer, addToAnswer, mergeAdditions, present, underAssumption } from '../../src/kernel/answer.ts';
+import { formatList, toSentence } from '../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
 import { holdsIfExercised, type Requirement, unknown, type Verdict, violated } from '../../src/kernel/verdict.ts';
 import { type DecidingDefault, formatSettings } from './alternatives.ts';
@@ -55,7 +55,7 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Ver
   const [first, ...others] = requires.filter(({ isMet }) => !isMet);
   if (first === undefined) return holdsIfExercised({ ...coverage, ...answerAs('holds'), requires, unused: [] });
   const provisional = answerAs('unknown');
-  const reason = text`${first.missing}, so there is no verdict; apart from that, the answer is: ${provisional.outcome}`;
+  const reason = text`${first.missing}, so there is no verdict. The following result is provisional. ${provisional.outcome}`;
   return unknown({
     ...coverage,
     ...withoutVerdict(
@@ -75,9 +75,9 @@ function askForSettings(request: QuorumRequest, missing: readonly DecidingDefaul
   const assumed = formatList([...new Set(missing.map((each) => formatSettings(each.assumed)))]);
   return withoutVerdict(
     provisional,
-    `The verdict depends on a missing setting: ${missing.map(({ otherwise }) => otherwise).join('; ')}.`,
+    ['The verdict depends on a missing setting.', ...missing.map(({ otherwise }) => toSentence(otherwise))].join(' '),
     text`Add ${names} to ${arg('settings')}.`,
-    [text`If ${assumed}, the answer is: ${provisional.outcome}`],
+    [underAssumption(assumed, provisional.outcome)],
   );
 }
 

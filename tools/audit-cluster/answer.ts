@@ -2,7 +2,7 @@
 
 import { DOMAIN_KINDS, type DomainKind, isOutage } from '../../src/engines/audit/impact.ts';
 import { type Answer, present } from '../../src/kernel/answer.ts';
-import { formatList, plural, toSentence } from '../../src/kernel/format.ts';
+import { capitalize, formatList, plural, toSentence } from '../../src/kernel/format.ts';
 import { call, type Text, text } from '../../src/kernel/text.ts';
 import { confirmationSteps, GAPS_QUOTED_MAX, gapsOf, harmlessInput, scopeOf } from './account.ts';
 import type { Audit } from './audit.ts';
@@ -90,28 +90,32 @@ function headingOf(checks: readonly Check[], status: 'holds' | 'violated', predi
   const requested = checks.slice(1);
   const result = status === 'holds' ? 'met' : 'not met';
   if (requested.length === 1 && prediction) return `The requirement is ${result}`;
-  const others =
-    status === 'holds'
-      ? []
-      : present([
-          subjectsOf(requested, 'holds') && `met: ${subjectsOf(requested, 'holds')}`,
-          subjectsOf(requested, 'unknown') && `unknown: ${subjectsOf(requested, 'unknown')}`,
-        ]);
-  const subjects = subjectsOf(status === 'holds' ? requested : checks, status);
-  return `The requirement of ${subjects} is ${result}${others.length === 0 ? '' : ` (${others.join('; ')})`}`;
+  return `The requirement of ${subjectsOf(status === 'holds' ? requested : checks, status)} is ${result}`;
+}
+
+/** The requested checks that did not fail, as sentences. */
+function describeOtherChecks([, ...requested]: readonly Check[]): string[] {
+  const [met, unknown] = [subjectsOf(requested, 'holds'), subjectsOf(requested, 'unknown')];
+  return present([met && `The requirement of ${met} is met.`, unknown && `The result for ${unknown} is unknown.`]);
+}
+
+/** Follows a heading, and ends with a period. */
+function describeState(audit: Audit): string {
+  const { subject, state } = describeNow(audit);
+  return `${state}. Audited: ${subject}.`;
 }
 
 function violation(failed: Check, audit: Audit, checks: readonly Check[], predictions: Predictions): Opening {
-  const { subject, state } = describeNow(audit);
   const prediction = predictions.get(failed.name);
   const isOutageOnly = failed.name === 'available_now' && checks.length === 1;
   const heading = isOutageOnly ? 'The cluster is not fully available' : headingOf(checks, 'violated', prediction);
   const tolerance =
     failed.name === 'survives_requested_failures' &&
     `the cluster survives only ${plural(audit.now.margin, 'more failure')}`;
-  const scope = gapsOf(audit).length === 0 ? '' : `; this covers only ${audit.coveredPart ?? 'what was read'}`;
+  const scope = gapsOf(audit).length === 0 ? '' : `This covers only ${audit.coveredPart ?? 'what was read'}.`;
+  const reason = prediction || tolerance ? `${prediction || tolerance}.` : describeState(audit);
   return {
-    outcome: `${heading}: ${prediction || tolerance || `${state} (${subject})`}${scope}.`,
+    outcome: present([`${heading}: ${reason}`, ...describeOtherChecks(checks), scope]).join(' '),
     remedy: remedyOf(failed, audit),
     states: prediction || tolerance ? failed.name : 'available_now',
   };
@@ -120,21 +124,22 @@ function violation(failed: Check, audit: Audit, checks: readonly Check[], predic
 function uncertainty(audit: Audit, checks: readonly Check[]): Opening {
   const reasons = new Set(checks.filter(({ status }) => status === 'unknown').map(({ remedy }) => remedy));
   const scope =
-    audit.coveredPart === undefined || gapsOf(audit).length === 0 ? '' : `, and covers only ${audit.coveredPart}`;
-  return { outcome: `Cannot confirm ${subjectsOf(checks, 'unknown')}: ${[...reasons].join('; ')}${scope}.` };
+    audit.coveredPart === undefined || gapsOf(audit).length === 0
+      ? ''
+      : ` The output covers only ${audit.coveredPart}.`;
+  return { outcome: `Cannot confirm ${subjectsOf(checks, 'unknown')}: ${[...reasons].join('. Also, ')}.${scope}` };
 }
 
 function success(audit: Audit, checks: readonly Check[], predictions: Predictions): Opening {
-  const { subject, state } = describeNow(audit);
   const remedy = toSentence(restoration(audit));
   const [, first] = checks;
   if (first === undefined) {
-    const outcome = `The cluster is available now${scopeOf(audit)}, which is the only requirement: ${state} (${subject}).`;
+    const outcome = `The cluster is available now${scopeOf(audit)}, which is the only requirement. ${capitalize(describeState(audit))}`;
     return { outcome, remedy, states: 'available_now' };
   }
   const prediction = predictions.get(first.name);
   return {
-    outcome: `${headingOf(checks, 'holds', prediction)}${scopeOf(audit)}: ${prediction || `${state} (${subject})`}.`,
+    outcome: `${headingOf(checks, 'holds', prediction)}${scopeOf(audit)}: ${prediction ? `${prediction}.` : describeState(audit)}`,
     remedy,
     states: prediction ? first.name : 'available_now',
   };

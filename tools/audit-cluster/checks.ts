@@ -18,8 +18,8 @@ export interface Check {
 
 const LOCATION_REMEDIES: Readonly<Record<DomainKind, string>> = {
   node: '',
-  host: 'add kubectl get pods -o wide, or a file with the columns node,host',
-  zone: 'add a file with the columns node,zone, or kubectl get pods -o wide and kubectl get nodes -L topology.kubernetes.io/zone',
+  host: 'Add kubectl get pods -o wide, or a file with the columns node,host',
+  zone: 'Add a file with the columns node,zone, or kubectl get pods -o wide and kubectl get nodes -L topology.kubernetes.io/zone',
 };
 
 export function checksOf(request: AuditRequest, audit: Audit): Check[] {
@@ -56,7 +56,7 @@ export function checksOf(request: AuditRequest, audit: Audit): Check[] {
       remedy:
         unplaced.length === 0 || hasPlaceholder
           ? remedy
-          : `the ${kind} of ${listNames(unplaced.map(({ name }) => name))} is unknown; ${LOCATION_REMEDIES[kind]}`,
+          : `the ${kind} of ${listNames(unplaced.map(({ name }) => name))} is unknown. ${LOCATION_REMEDIES[kind]}`,
     };
   };
   const checks: readonly (Check | false)[] = [
@@ -93,5 +93,5 @@ export function checksOf(request: AuditRequest, audit: Audit): Check[] {
 
 /** A clause without a trailing period. */
 export function describeDecisiveSettings({ decisiveSettings }: Audit): string {
-  return `the effect of ${listSettings(decisiveSettings)} on an outage is unknown; omit a setting if it changes no quorum, replica count or failover rule`;
+  return `the effect of ${listSettings(decisiveSettings)} on an outage is unknown. Omit a setting if it changes no quorum, replica count or failover rule`;
 }

@@ -2,7 +2,7 @@
 
 import type { Effect, NodeState, ReplicaGroup } from '../../src/engines/audit/cluster.ts';
 import { type DomainKind, type Impact, isOutage, OUTCOMES } from '../../src/engines/audit/impact.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
+import { capitalize, formatList, plural } from '../../src/kernel/format.ts';
 import type { Audit, Loss } from './audit.ts';
 import { countGroups, listNames, nameGroup } from './wording.ts';
 
@@ -13,7 +13,7 @@ const EFFECT_PHRASES: Readonly<Record<Effect, string>> = {
   may_lose_writes: 'stops nothing, but can lose the latest writes to',
 };
 
-/** The effect of each loss, as a clause, by the name of its check. */
+/** The effects of each loss, by the name of its check. The text begins in lowercase, and lacks the final period. */
 export function predictionsOf(audit: Audit, kinds: readonly DomainKind[]): Map<string, string> {
   const { ifDown } = audit.onCoveredPart;
   const hasPlaceholder = audit.cluster.nodes.some(({ isPlaceholder }) => isPlaceholder === true);
@@ -44,7 +44,7 @@ export function namesIn({ cluster }: Audit, states: readonly NodeState[]): strin
   );
 }
 
-/** Two phrases, e.g. "etcd, 3 nodes; c down" and "one more failure can stop the etcd cluster". */
+/** E.g. "etcd, 3 nodes, with c down" and "one more failure can stop the etcd cluster". Neither has a final period. */
 export function describeNow(audit: Audit): { readonly subject: string; readonly state: string } {
   const { products, now } = audit;
   const { nodes, groups } = audit.cluster;
@@ -69,14 +69,15 @@ export function describeNow(audit: Audit): { readonly subject: string; readonly 
       now.underReplicated.filter((group) => !offline.has(group)),
     ),
   ];
-  const state = risks.length > 0 ? risks.join('; ') : describeNoRisk(audit);
+  const [worst = describeNoRisk(audit), ...others] = risks;
+  const state = [worst, ...others.map(capitalize)].join('. ');
   const nodeCount = listed.length === 0 ? '' : `, ${plural(listed.length, 'node')}`;
   const size =
     groups.length > 1 && listed.length === nodes.length && groups.some(({ name }) => name !== '')
       ? `, ${countGroups(groups)}`
       : '';
   return {
-    subject: `${formatList(products)}${nodeCount}${size}${states.length === 0 ? '' : `; ${states.join('; ')}`}`,
+    subject: `${formatList(products)}${nodeCount}${size}${states.length === 0 ? '' : `, with ${states.join(', ')}`}`,
     state,
   };
 }
@@ -106,7 +107,7 @@ function furtherLosses({ onCoveredPart: { losses }, now, cluster }: Audit, kind:
   });
 }
 
-/** One clause per outcome, worst first. */
+/** One sentence per outcome, worst first. */
 function describeLosses(kind: DomainKind, losses: readonly Loss[], noEffect: string, hasPlaceholder: boolean): string {
   const clauses = OUTCOMES.flatMap((outcome) => {
     const matching = losses.filter((loss) => loss.outcome === outcome);
@@ -120,7 +121,7 @@ function describeLosses(kind: DomainKind, losses: readonly Loss[], noEffect: str
         )}`;
     return [`${subject} ${describeImpacts(matching, noEffect)}`];
   });
-  return clauses.length === 0 ? '' : `losing ${clauses.join('; losing ')}`;
+  return clauses.length === 0 ? '' : `losing ${clauses.join('. Losing ')}`;
 }
 
 /** The impacts share one outcome; the phrase gives the largest. */

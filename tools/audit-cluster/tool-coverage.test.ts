@@ -135,7 +135,7 @@ test.each([
   const copies = Array.from({ length }, (_, at) => `a 0 ${at === 0 ? 'p' : 'r'} STARTED 1 1kb 10.0.0.${at} n${at + 1}`);
   expect(await resultOf({ text: copies.join('\n'), ...request })).toMatchObject({
     verdict,
-    summary: expect.stringContaining('add _cat/nodes'),
+    summary: expect.stringContaining('Add _cat/nodes'),
   });
 });
 

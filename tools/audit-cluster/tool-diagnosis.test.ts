@@ -57,23 +57,27 @@ s2.eu  i2  10.0.0.2:4647  follower  true`;
 
 test.each<[string, string, string]>([
   [endpoints('2.1 GB'), 'unknown', 'e2:2379 is near or above the default quota'],
-  [endpoints('1.9 GB'), 'holds', 'no replica is reported down'],
-  [endpoints('3.0 GB', 'false, '), 'holds', 'no replica is reported down'],
+  [endpoints('1.9 GB'), 'holds', 'No replica is reported down'],
+  [endpoints('3.0 GB', 'false, '), 'holds', 'No replica is reported down'],
   [ALARMED.join('\n'), 'violated', 'reached its quota'],
   [topology(6, 0), 'holds', 'b is on timeline 6 and the leader on 9'],
   [topology(9, 70), 'holds', 'b lags by 70 MB'],
-  [topology(9, 0), 'holds', '(Patroni, 2 nodes)'],
+  [topology(9, 0), 'holds', 'Audited: Patroni, 2 nodes.'],
   ['cluster_state:fail\ncluster_slots_assigned:16000\ncluster_known_nodes:3', 'violated', '384 of the 16384 slots'],
-  ['cluster_state:ok\ncluster_slots_assigned:16384\ncluster_known_nodes:3', 'unknown', 'add CLUSTER NODES'],
+  ['cluster_state:ok\ncluster_slots_assigned:16384\ncluster_known_nodes:3', 'unknown', 'Add CLUSTER NODES'],
   ['red open logs aB3 5 1 10 0 1mb 1mb\ngreen open users cD4 1 0', 'violated', 'stopped for the red index'],
-  ['yellow open logs 5 1 10 0 1mb 1mb', 'holds', 'replicas are unavailable or behind in the yellow index'],
+  ['yellow open logs 5 1 10 0 1mb 1mb', 'holds', 'Replicas are unavailable or behind in the yellow index'],
   ['Topic: t Partition: 0 Leader: none Replicas: 1,2 Isr:', 'violated', 't-0 has no leader and no ISR'],
   ['Topic: __consumer_offsets Partition: 3 Leader: none Replicas: 1 Isr: 1', 'violated', 'have no coordinator'],
   [`${topology(9, 0)}\nsynchronous_mode: true`, 'holds', 'no standby is synchronous'],
   ['c1 10.0.0.1:8301 failed server 1.15.0 2 dc1', 'unknown', 'gossip only'],
   [nomadMembers('alive false', 'alive false'), 'unknown', 'No server is shown as the leader'],
   [nomadMembers('alive false', 'failed false', 'failed false'), 'violated', 's1.eu and s2.eu down'],
-  [`${NOMAD_PEERS}\n\n${nomadMembers('alive true', 'alive false', 'failed false')}`, 'holds', '3 nodes; s2.eu down'],
+  [
+    `${NOMAD_PEERS}\n\n${nomadMembers('alive true', 'alive false', 'failed false')}`,
+    'holds',
+    '3 nodes, with s2.eu down',
+  ],
   ['mon: 3 daemons, quorum a,b,c\nosd: 2 osds: 2 up, 2 in\n8 pgs undersized', 'unknown', 'cover only the monitors'],
 ])('output as people paste it, case %#', async (text, verdict, phrase) => {
   expect(await resultOf({ text })).toMatchObject({ verdict, summary: expect.stringContaining(phrase) });

@@ -69,7 +69,7 @@ test.each<[string, string, string, RegExp]>([
     /OSDs out(?!.*none down)/,
   ],
   ['laggy PGs', cephStatus('3 osds: 3 up, 3 in', 'active+clean+laggy'), 'violated', /7 slow ops/],
-  ['one Kafka topic', topic(''), 'holds', /^[^.]*\. min.insync.replicas is assumed to be 1/],
+  ['one Kafka topic', topic(''), 'holds', /Audited: [^.]*\. min.insync.replicas is assumed to be 1/],
   ['min.insync.replicas above the factor', topic('min.insync.replicas=2'), 'unknown', /before Kafka 3\.7/],
   ['the same on a release that caps it', topic('min.insync.replicas=2', '\tElr: \tLastKnownElr: '), 'holds', /cap it/],
   [
@@ -84,7 +84,7 @@ test.each<[string, string, string, RegExp]>([
   ['two primaries', replicaSet('PRIMARY', 'PRIMARY', 'SECONDARY'), 'unknown', /Several members are PRIMARY/],
   ['an arbiter', replicaSet('PRIMARY', 'DOWN', 'ARBITER'), 'holds', /"majority" block/],
   ['no primary', replicaSet('SECONDARY', 'SECONDARY', 'DOWN'), 'violated', /no primary(?!.*Do not restart)/],
-  ['endpoint health', endpointHealth(true, true, false), 'holds', /one more failure/],
+  ['endpoint health', endpointHealth(true, true, false), 'holds', /One more failure/],
   ['the health of some endpoints', endpointHealth(true, false), 'unknown', /only some of the members/],
   [
     'CLUSTER INFO',
@@ -119,7 +119,7 @@ test.each<[string, string, string, RegExp]>([
     /only for this client/,
   ],
   ['only unassigned replicas', 'logs 0 r UNASSIGNED', 'unknown', /yellow/],
-  ['_cat/nodes alone', '10.0.0.1 10 90 1 0.1 0.1 0.1 dim * a', 'unknown', /add _cat\/shards/],
+  ['_cat/nodes alone', '10.0.0.1 10 90 1 0.1 0.1 0.1 dim * a', 'unknown', /Add _cat\/shards/],
 ])('%s', async (_, text, verdict, summary) => {
   expect(await resultOf({ text })).toMatchObject({ verdict, summary: expect.stringMatching(summary) });
 });
@@ -137,7 +137,7 @@ const HEALTHY = endpointHealth(true, true, true);
 const PEERS = 'Node Address State Voter\na 127.0.0.1:8201 leader true\nb 10.0.0.2:8201 follower true';
 
 test.each<[object, RegExp]>([
-  [{ text: HEALTHY }, /no replica is reported down.*Losing any one node is safe$/],
+  [{ text: HEALTHY }, /No replica is reported down.*Losing any one node is safe\./],
   [
     { text: HEALTHY, down: ['10.0.0.0:2379'], settings: { ETCD_NAME: 'a' } },
     /^The requirement is met.*: stopping \S+ is safe/,
@@ -153,7 +153,7 @@ test.each<[object, RegExp]>([
     /^The requirement is not met: losing .* First bring 10.0.0.2:2379 back/,
   ],
   [{ text: replicaSet('SECONDARY', 'DOWN', 'DOWN') }, /are stopped.*Restore m1:27017 and m2:27017/],
-  [{ text: PEERS }, /\. Other hosts cannot reach the loopback Raft address of a; advertise/],
-])('the first two sentences give the outcome and the remedy, case %#', async (request, answer) => {
-  expect((await resultOf(request)).summary.split('. ', 2).join('. ')).toMatch(answer);
+  [{ text: PEERS }, /\. Other hosts cannot reach the loopback Raft address of a\. Advertise/],
+])('the summary gives the outcome, and then the remedy, case %#', async (request, answer) => {
+  expect((await resultOf(request)).summary).toMatch(answer);
 });

@@ -112,12 +112,12 @@ const oldCeph = (pgmap: string): string => `     health HEALTH_WARN 1 mons down,
       pgmap v7: 64 pgs${pgmap}`;
 
 test.each<[string, string, string, string]>([
-  ['Vault autopilot alone', autopilotState(8201, true, true, false), 'holds', 'Vault, 3 nodes; n2 down'],
+  ['Vault autopilot alone', autopilotState(8201, true, true, false), 'holds', 'Vault, 3 nodes, with n2 down'],
   [
     'Consul autopilot alone',
     autopilotState(8300, true, true, true),
     'holds',
-    'no replica is reported down or behind (Consul, 3 nodes)',
+    'No replica is reported down or behind. Audited: Consul, 3 nodes.',
   ],
   [
     'autopilot without a voter',
@@ -128,13 +128,18 @@ test.each<[string, string, string, string]>([
   ['a leader of unhealthy voters', autopilotState(8201, true, false, false), 'unknown', 'n0 is the leader, although'],
   ['a non-voter', CONSUL, 'holds', 'Non-voters add no fault tolerance: c'],
   ['a stale peer', CONSUL.replace('b   ', '(unknown)'), 'holds', 'still counted as a voter: 10.0.0.2:8300'],
-  ['a trailing follower', CONSUL.replace('false', 'true').replace('0 commits', '900 commits'), 'holds', '; b behind;'],
+  [
+    'a trailing follower',
+    CONSUL.replace('false', 'true').replace('0 commits', '900 commits'),
+    'holds',
+    'with b behind,',
+  ],
   ['PGs without a report', ceph('32 unknown'), 'unknown', 'no report on 32 PGs'],
   ['a loopback address', VAULT.replace('10.0.0.1', '127.0.0.1'), 'holds', 'loopback Raft address of a'],
   ['peers without a leader', LEADERLESS, 'unknown', 'the queried server knows none'],
   ['the error of list-peers', `${NO_LEADER}\n${LEADERLESS}`, 'violated', 'reports "No cluster leader"'],
   ['Ceph Jewel', oldCeph(', 1 pools\n 60 active+clean\n 4 incomplete'), 'violated', 'the 4 incomplete PGs'],
-  ['Ceph Dumpling', oldCeph(': 64 active+clean; 9 MB data'), 'holds', '3 nodes; mon.c down'],
+  ['Ceph Dumpling', oldCeph(': 64 active+clean; 9 MB data'), 'holds', '3 nodes, with mon.c down'],
 ])('%s', async (_, text, verdict, phrase) => {
   expect(await resultOf({ text })).toMatchObject({ verdict, summary: expect.stringContaining(phrase) });
 });

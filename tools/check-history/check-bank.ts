@@ -83,7 +83,7 @@ function violationOf(totals: BankTotals, { allowsNegative }: BankPlan): string |
   const { wrong, total, first, wrongReads, reads, min, max, overdrawn } = totals;
   if (wrong !== undefined) {
     const range =
-      wrongReads > 1 ? `; ${wrongReads} of ${reads} reads are wrong, with totals from ${min} to ${max}` : '';
+      wrongReads > 1 ? `. In all, ${wrongReads} of ${reads} reads are wrong, with totals from ${min} to ${max}` : '';
     return `The total is not constant: it was ${total} in line ${lineOf(first)} and ${totalOf(wrong)} in line ${lineOf(wrong)}${range}`;
   }
   if (overdrawn === undefined || allowsNegative) return undefined;

@@ -227,7 +227,7 @@ function adviceFor(
   if (unknown !== undefined) steps.push(`To get a verdict: ${unknown.advice}.`);
   if (verdict !== 'violated' && failedCasCount > 0 && !input.observe_failed_cas && plan.model !== 'register') {
     conditions.push(
-      text`Ignored ${plural(failedCasCount, 'failed compare-and-set')}; if they fail only on a mismatch, check again with ${arg('observe_failed_cas', true)}.`,
+      text`Ignored ${plural(failedCasCount, 'failed compare-and-set')}. If they fail only on a mismatch, check again with ${arg('observe_failed_cas', true)}.`,
     );
   }
   if (violation?.isUnwritten === true) {

@@ -86,7 +86,7 @@ function sentenceOf({ lost, unexpected, acknowledged, openTakes, isDrained }: Lo
   const description = `${lost.length} of ${elements} went missing: ${names.join(', ')}${lost.length > LISTED_MAX ? ', …' : ''}`;
   return verdict === 'violated'
     ? description
-    : `${description}; ${plural(openTakes, 'open dequeue')} may have consumed them`;
+    : `${description}, but ${plural(openTakes, 'open dequeue')} may have consumed them`;
 }
 
 function anomaly(type: string, count: number) {

@@ -77,18 +77,18 @@ function uncertaintiesOf({
 }: MessageAnalysis): { readonly because: string; readonly advice: string }[] {
   if (polled === 0) return [{ because: 'nothing was checked: no poll returned a message', advice: READ_ALL_ADVICE }];
   const uncertainties = anomalies.flatMap(({ text, doubt }) =>
-    doubt === undefined ? [] : [{ because: `${text}; but ${doubt}`, advice: RECORD_OFFSETS_ADVICE }],
+    doubt === undefined ? [] : [{ because: `${text}, but ${doubt}`, advice: RECORD_OFFSETS_ADVICE }],
   );
   const [first] = unread;
   if (first === undefined) return uncertainties;
   const because =
     `${unread.length} of ${plural(acknowledged, 'acknowledged message')} ${unread.length === 1 ? 'was' : 'were'} never ` +
-    `polled, the first from line ${lineOf(first)}; consumers may have begun after it or stopped before it`;
+    `polled, the first from line ${lineOf(first)}. Consumers may have begun after it or stopped before it`;
   return [...uncertainties, { because, advice: READ_ALL_ADVICE }];
 }
 
 function describeRemaining(confirmed: readonly MessageAnomaly[]): string {
-  return confirmed.length > 1 ? `; ${plural(confirmed.length - 1, 'more violation')}` : '';
+  return confirmed.length > 1 ? `. The history has ${plural(confirmed.length - 1, 'more violation')}` : '';
 }
 
 function anomaliesIn(confirmed: readonly MessageAnomaly[]): HistoryReport['anomalies'] {

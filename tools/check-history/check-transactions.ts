@@ -114,7 +114,7 @@ function adviceFor({ plan, context }: TransactionsCase): string {
     plan.options.workload === 'rw-register'
       ? `${part}, or record transactions that append to lists: their reads reveal the version order`
       : part,
-  ].join('; or ');
+  ].join(', or ');
 }
 
 interface Counterexample {
@@ -189,7 +189,7 @@ function outcomeOf(result: TransactionResult, witness: Anomaly | undefined): str
     const more = others.length === 0 ? '' : `, and ${plural(others.length, 'similar reason')}`;
     return `Undecided whether ${scope} are ${consistency}: ${reason}${more}.`;
   }
-  return `Not ${consistency}${witness === undefined ? '' : `, due to ${titleOf(witness)}: ${witness.text}`}.`;
+  return `Not ${consistency}${witness === undefined ? '' : `, due to ${titleOf(witness)}. ${capitalize(witness.text)}`}.`;
 }
 
 function anomaliesOf(
@@ -247,5 +247,5 @@ function nextSteps(verdicts: Verdicts): Text[] {
   const next = open.at(-1);
   return next === undefined
     ? []
-    : [text`Not checked: ${open.join(', ')}; to check one, set e.g. ${arg('consistency', next)}.`];
+    : [text`Not checked: ${open.join(', ')}. To check one, set e.g. ${arg('consistency', next)}.`];
 }

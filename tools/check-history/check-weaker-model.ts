@@ -87,5 +87,5 @@ function outcomeOf(
     return `Not ${consistency}${weaker}: ${violation.sentence}.`;
   }
   if (verdict === 'holds') return `Satisfies ${consistency}: no violation in ${scope}.`;
-  return `Undecided whether ${scope} are ${consistency}: ${because.join('; ')}.`;
+  return `Undecided whether ${scope} are ${consistency}: ${because.join('. Also, ')}.`;
 }

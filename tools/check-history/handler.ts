@@ -270,7 +270,7 @@ function withAmbiguousReply(
   report: HistoryReport,
   { line, description, defaultDescription, entry, defaultEntry }: AlternativeInterpretation,
 ): HistoryReport {
-  const why = `line ${line} is ambiguous: if ${defaultDescription}, the model is violated; if ${description}, it holds`;
+  const why = `line ${line} is ambiguous. If ${defaultDescription}, the model is violated. If ${description}, it holds`;
   const [alternative, usual] = [arg('map', [entry]), arg('map', [defaultEntry])];
   return undecided(report, {
     why,

@@ -92,7 +92,7 @@ function withAmbiguousPriorValues(
     why,
     outcome: `Undecided: ${why}.`,
     conditions: [
-      `If the value predates the recording, ${consequence}; if the store was empty, the history is not ${baseline.consistency}.`,
+      `If the value predates the recording, ${consequence}. If the store was empty, the history is not ${baseline.consistency}.`,
     ],
     remedy: text`Check again with ${choice}.`,
     advice: text`check again with ${choice}`,

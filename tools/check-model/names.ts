@@ -31,7 +31,7 @@ export function modelCheckNames(input: ModelCheckToolRequest): ModelCheckNames |
       : { config: settingNames(modelNamed(named)) };
   return {
     answer: {
-      outcome: `Nothing was checked: these are the options for ${title}; settings are shown with their defaults.`,
+      outcome: `Nothing was checked: these are the options for ${title}. Settings are shown with their defaults.`,
     },
     names: { ...options, properties: [...ownProperties] },
   };

@@ -138,7 +138,7 @@ function worstVerdict(base: ModelCheckReport, rows: readonly SweepRow[]): Verdic
   if (base.verdict === 'violated') return violated(evidence);
   const failed = rows.find(({ verdict }) => verdict === 'violated');
   if (failed !== undefined) {
-    const outcome = `${failed.configuration} violates ${failed.violated.join('; ')}.`;
+    const outcome = `${failed.configuration} violates ${failed.violated.join(', and ')}.`;
     const facts = [text`Base configuration: ${base.answer.outcome}`];
     return violated({ ...evidence, outcome, facts, remedy: undefined });
   }

@@ -69,7 +69,7 @@ function repeatedAssignmentAdvice(repeated: Machine['repeated'], actions: CheckO
     const { variable, at: span } = second;
     const { line } = positionOf(span);
     return [
-      `${name} assigns ${variable}' twice, so it is enabled only if both values are equal; the second is on line ${line}.`,
+      `${name} assigns ${variable}' twice, so it is enabled only if both values are equal. The second is on line ${line}.`,
       `Keep one assignment: [${variable} EXCEPT ![a] = …, ![b] = …] updates several elements, and [n \\in S |-> …] all of them.`,
     ];
   });

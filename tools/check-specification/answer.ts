@@ -19,7 +19,7 @@ import {
 import type { SpecificationRequest } from './schema.ts';
 import { quoteSource, sentence, truncate, WARNINGS_MAX, warningNotes, warningText } from './summary.ts';
 
-export const RANDOM_OPERATORS = 'Random operators chose one value each time; other values were not checked.';
+export const RANDOM_OPERATORS = 'Random operators chose one value each time. Other values were not checked.';
 export const NO_PROPERTY = {
   missing: 'No invariant or property was given and deadlock checking is off, so no state was checked',
   remedy: text`add a property to check, e.g. ${arg('invariants', ['TypeOK'])}`,
@@ -97,7 +97,7 @@ function statesOf({ counts: { distinct } }: CheckOutcome): string {
 
 function holdsText({ name, checked }: Specification, outcome: CheckOutcome): string {
   const { properties, isSampled } = outcome;
-  if (checked.behavior === undefined) return `The assumptions of ${name} hold; it has no behavior to explore.`;
+  if (checked.behavior === undefined) return `The assumptions of ${name} hold. It has no behavior to explore.`;
   const within = constraintText(checked);
   const states = statesOf(outcome);
   if (outcome.isExited)
@@ -120,9 +120,9 @@ export function constraintText({ constraints, actionConstraints }: Specification
 
 function postconditionText({ postconditions, possible }: Specification['checked']): string {
   const names = formatList(postconditions.map(({ name }) => name));
-  if (postconditions.length > 1) return `; the postconditions ${names} hold`;
-  if (postconditions.length === 1) return `; the postcondition ${names} holds`;
-  return possible.length === 0 ? '; no property was specified' : '';
+  if (postconditions.length > 1) return `. The postconditions ${names} hold`;
+  if (postconditions.length === 1) return `. The postcondition ${names} holds`;
+  return possible.length === 0 ? '. No property was specified' : '';
 }
 
 function uncheckedNote({ isExited, properties }: CheckOutcome): string {

@@ -39,7 +39,7 @@ test.for([
   ['Random _POSSIBLE Nine', 'unknown', /No sampled behavior satisfies the _POSSIBLE predicate Nine/],
   ['Spec _POSSIBLE Broken', 'unknown', /after 2 steps: division by zero/],
   ['Spec _POSSIBLE Spec', 'unknown', /a temporal formula/],
-  ['Spec _POSSIBLE Zero Wraps POSTCONDITIONS Yes Counts', 'holds', /the postconditions Yes and Counts hold/],
+  ['Spec _POSSIBLE Zero Wraps POSTCONDITIONS Yes Counts', 'holds', /The postconditions Yes and Counts hold/],
   ['Spec POSTCONDITIONS Yes No', 'violated', /^The postcondition No is false/],
   ['Spec INVARIANT Yes _PERIODIC No', 'holds', /Warning: No is not evaluated/],
 ] as const)('SPECIFICATION %s', async ([config, verdict, summary]) => {

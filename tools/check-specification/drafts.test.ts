@@ -49,7 +49,7 @@ test('explains a deadlock that is caused by assigning a variable twice', async (
   const { next_steps } = await check({
     specification: moduleOf(START, "f' = [f EXCEPT ![1] = 0] /\\ f' = [f EXCEPT ![2] = 0] /\\ g' = g"),
   });
-  expect(next_steps[0]).toMatch(/^Next assigns f' twice, .* the second is on line 4/);
+  expect(next_steps[0]).toMatch(/^Next assigns f' twice, .* The second is on line 4/);
 });
 
 test('suggests fairness when stuttering violates a liveness property', async () => {

@@ -218,7 +218,7 @@ function nextStepsOf(name: string, { failure, completed, stop }: InductionOutcom
     return failure.obligation === 'base'
       ? []
       : [
-          `If the candidate state is unreachable, add a conjunct to ${name} that excludes it; otherwise the specification has a bug.`,
+          `If the candidate state is unreachable, add a conjunct to ${name} that excludes it. Otherwise the specification has a bug.`,
         ];
   if (completed === 'enumeration') return [];
   const limit = stop?.limit.kind === 'memory' ? 'max_memory_mb' : 'time_limit_ms';

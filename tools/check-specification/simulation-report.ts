@@ -97,7 +97,7 @@ function earlyStop({ totals: { ending, behaviors } }: Simulation, { count }: Spe
 function verdictOfFinding(simulation: Simulation, { finding, originalSteps }: SimulatedFinding): Verdict {
   const { behaviors } = simulation.totals;
   const shortening = originalSteps > finding.trace.length - 1 ? `, and shortened from ${originalSteps} steps` : '';
-  const origin = `The trace was found in random behavior ${behaviors} with seed ${simulation.simulator.settings.seed}${shortening}; a shorter one may exist.`;
+  const origin = `The trace was found in random behavior ${behaviors} with seed ${simulation.simulator.settings.seed}${shortening}. A shorter one may exist.`;
   const answer = { outcome: sentence(findingText(finding)), facts: finding.trace.length > 1 ? [origin] : [] };
   return (finding.kind === 'error' ? unknown : violated)({ ...basisOf(simulation), ...answer });
 }

@@ -193,7 +193,7 @@ function failureAnswer(specification: string, { name, outcome }: Run, bound: num
         .map(({ line, reason }) => `${placeOf(line)}: ${reasonText(line.event.action, reason)}`);
       const choice = outcome.lastChoice === undefined ? [] : [`The last choice was at ${placeOf(outcome.lastChoice)}.`];
       return {
-        outcome: `${opening}${first === undefined ? '' : `; at ${first}`}.`,
+        outcome: `${opening}${first === undefined ? '' : `. At ${first}`}.`,
         facts: [...others.map((reason) => `At ${reason}.`), ...choice],
       };
     }
@@ -223,7 +223,7 @@ function placeOf({ log, event }: Line): string {
 export function conjunctText({ at, text, values }: FalseConjunct): string {
   const equations = Object.entries(values).map(([name, value]) => `${name} = ${value}`);
   const { module, line } = locationOf(at);
-  return `${truncate(text)} (${module}, line ${line}) is false${equations.length === 0 ? '' : ` for ${truncate(equations.join(', '))}`}`;
+  return `${truncate(text)} (${module}, line ${line}) is false${equations.length === 0 ? '' : `. Its values are ${truncate(equations.join(', '))}`}`;
 }
 
 export function reasonText(action: string | undefined, reason: Reason | undefined): string {
@@ -293,7 +293,7 @@ function nextSteps({ outcome, processes }: Run, bound: number): Text[] {
   return [
     ...(bound === 0 ? [text`If the program does not log some actions, name them in ${arg('unlogged_actions')}.`] : []),
     ...(processes > 1
-      ? ['The files were read as the processes of one run; for separate runs, pass their folder.']
+      ? ['The files were read as the processes of one run. For separate runs, pass their folder.']
       : []),
   ];
 }

@@ -60,7 +60,7 @@ export function duplicateFindings({ policy, configs, operation, request, isRepea
   const attempts = policy.isUnlimited ? 'unlimited' : `up to ${request.max_attempts}`;
   const count = policy.hasDefaultAttempts ? '' : ` (${attempts} attempts)`;
   const alternative = `${isHedged ? 'do not hedge and ' : ''}retry only connection failures and rate limiting`;
-  const omission = hasTargets ? '; the returned settings omit the unsafe retries' : '';
+  const omission = hasTargets ? '. The returned settings omit the unsafe retries' : '';
   return [
     {
       harm: 'are unsafe',
@@ -235,7 +235,7 @@ export function limitNotes(
           : '',
         reach,
       ],
-      '; they ',
+      '. They ',
     );
   });
 }

@@ -25,7 +25,7 @@ test.each<[object, RegExp, RegExp]>([
   [{ targets: ['temporal-go'] }, /unlimited attempts/, /MaximumAttempts: +0/],
   [{ targets: ['temporal'], idempotent: false }, /omit all retries/, /maximumAttempts: 1,/],
   [{ targets: ['bullmq'], idempotent: false }, /maxStalledCount: 0/, /maxStalledCount: 0/],
-  [{ ...GET, targets: ['ioredis'] }, /up to 240 ms if it starts during an outage/, /retry % 3.*Commands: false/s],
+  [{ ...GET, targets: ['ioredis'] }, /starts during an outage waits up to 240 ms/, /retry % 3.*Commands: false/s],
   [{ targets: ['ioredis'] }, /resent after every lost reply/, /Request: 20.*Commands: true/s],
   [{ targets: ['ioredis'], idempotent: false }, /Handle a lost reply/, /Request: 20.*Commands: false/s],
   [{ targets: ['celery'], max_attempts: 1 }, /^[^.]*cannot promise at most one/, /"max_retries": 0/],
@@ -53,12 +53,12 @@ test.each<[object, RegExp]>([
   [{ retry_on: ['server_error'], layers: [3] }, /after a server error/],
   [{ retry_on: ['timeout', 'connect_failure'], attempt_timeout_ms: 900, deadline_ms: 900 }, /after a timeout/],
   [{ hedge_after_ms: 50 }, /as a hedge after 50 ms/],
-])('for a POST with %j, the first sentence is about the given settings', (input, resend) => {
+])('for a POST with %j, the first two sentences are about the given settings', (input, resend) => {
   for (const targets of [[], ['istio'], ['got'], ['grpc']]) {
     const { summary } = generate({ operation: 'POST /orders', max_attempts: 3, targets, ...input });
-    const [first] = summary.split('. ');
-    expect(first).toMatch(/^The requested settings are unsafe: .*can apply it twice$/);
-    expect(first).toMatch(resend);
+    const opening = summary.split('. ', 2).join('. ');
+    expect(opening).toMatch(/^The requested settings are unsafe\. .*can apply it twice$/);
+    expect(opening).toMatch(resend);
     expect(summary).not.toMatch(/safe from duplicates|add \w+ to retry_on|hedge_after_ms had no effect/);
   }
 });
@@ -102,4 +102,9 @@ test.each([
   const policy = { ...DEFAULT_POLICY, retryBudget: { ratio: 0.1, burst } };
   const [config] = targetConfigs(['grpc'], policy, { name: 'shop.Orders/Get', isIdempotent: true });
   expect(config?.row.warnings.includes('These settings limit the retry burst to 500.')).toBe(isLimited);
+});
+
+test('a second problem with the same harm is introduced as another reason', () => {
+  const { summary } = generate({ operation: 'GET /stock', max_attempts: 3, layers: [3], utilization: 0.8 });
+  expect(summary).toMatch(/^The settings can overload the server\. .* another reason why the settings can overload/);
 });

@@ -5,7 +5,7 @@
 
 import type { Additions, Answer } from '../../src/kernel/answer.ts';
 import { ignoredWhen, unusedArguments } from '../../src/kernel/ignored-arguments.ts';
-import { joinText, type Text, text } from '../../src/kernel/text.ts';
+import { joinText, sentenceText, type Text, text } from '../../src/kernel/text.ts';
 import {
   duplicateFindings,
   limitNotes,
@@ -62,7 +62,7 @@ export function answerOf(analysis: Analysis, findings: readonly Finding[]): Answ
     details: [...(details ?? []), ...targetFacts(analysis)],
     remedy,
     conditions: [
-      ...otherProblems.flatMap((each) => [text`They also ${each.harm ?? ''}: ${each.outcome}.`, remedyOf(each)]),
+      ...otherProblems.flatMap((each) => [describeFurtherProblem(each, findings), remedyOf(each)]),
       ...conditions,
       ...limitNotes(analysis, problem !== undefined),
     ],
@@ -71,6 +71,12 @@ export function answerOf(analysis: Analysis, findings: readonly Finding[]): Answ
     ),
     nextSteps,
   };
+}
+
+function describeFurtherProblem(problem: Finding, findings: readonly Finding[]): Text {
+  const isRepeated = findings.find(({ harm }) => harm === problem.harm) !== problem;
+  const opening = isRepeated ? 'There is another reason why' : 'In addition,';
+  return text`${opening} the settings ${problem.harm ?? ''}. ${sentenceText(problem.outcome)}`;
 }
 
 function answerWithProblem(
@@ -84,7 +90,7 @@ function answerWithProblem(
   // The returned settings omit unsafe retries, so their description must not follow that of the requested ones.
   const isRewritten = problem.problem === 'duplicates';
   return {
-    outcome: text`${subjectOf(analysis, problem)} ${problem.harm ?? ''}: ${problem.outcome}.`,
+    outcome: text`${subjectOf(analysis, problem)} ${problem.harm ?? ''}. ${sentenceText(problem.outcome)}`,
     facts: [...results.map((result) => text`With these settings, ${result}.`), ...(isRewritten ? [] : description)],
     details: isRewritten ? description : [],
   };
@@ -98,20 +104,20 @@ function subjectOf({ isOmitted }: Analysis, { isRequested }: Finding): string {
 
 /** `results` are the figures that the caller asked for, so they take the place of the description. */
 function answerWithoutProblem(analysis: Analysis, results: readonly Text[]): Answer {
-  const asked = joinText(results, '; ');
+  const asked = joinText(results.map(sentenceText));
   if (analysis.behavior.most.policy.maxAttempts === 1)
-    return { outcome: text`${joinText([describeSingleAttempt(analysis), asked], '; ')}.` };
+    return { outcome: joinText([`${describeSingleAttempt(analysis)}.`, asked]) };
   const conclusion = describeSafety(analysis);
-  if (results.length > 0) return { outcome: text`${conclusion}; ${asked}.`, facts: describeSettings(analysis) };
-  const { clause, facts } = describeFailingCall(analysis);
-  return { outcome: text`${conclusion}: ${clause}.`, facts };
+  if (results.length > 0) return { outcome: text`${conclusion}. ${asked}`, facts: describeSettings(analysis) };
+  const { behavior, facts } = describeFailingCall(analysis);
+  return { outcome: text`${conclusion}. A failing call ${behavior}`, facts };
 }
 
 function describeSettings(analysis: Analysis): Text[] {
   if (analysis.behavior.most.policy.maxAttempts === 1) return [`${describeSingleAttempt(analysis)}.`];
-  const { clause, facts } = describeFailingCall(analysis);
+  const { behavior, facts } = describeFailingCall(analysis);
   return [
-    text`With ${analysis.configs.length === 0 ? 'these' : 'the'} ${nameSettings(analysis)}, ${clause}.`,
+    text`With ${analysis.configs.length === 0 ? 'these' : 'the'} ${nameSettings(analysis)}, a failing call ${behavior}`,
     ...facts,
   ];
 }

@@ -31,16 +31,16 @@ export function correct(analysis: Analysis, findings: readonly Finding[]): Corre
     const lines = changedLines(rows, corrected);
     const noting = (note: Text): Finding => ({
       ...finding,
-      remedy: text`${finding.remedy ?? ''}; ${note}`,
+      remedy: text`${finding.remedy ?? ''}. ${note}`,
     });
     if (isAddition(finding.fix)) added = { ...added, ...finding.fix };
     if (lines.length === 0)
-      return isAddition(finding.fix) ? noting(text`the returned policy has ${args(finding.fix)}`) : finding;
+      return isAddition(finding.fix) ? noting(text`The returned policy has ${args(finding.fix)}`) : finding;
     rows = corrected;
     applied = fix;
     const [line = ''] = lines;
     const setting = lines.length === 1 && line.length <= QUOTED_LINE_MAX ? line : args(finding.fix);
-    return noting(text`the returned settings are corrected (${setting})`);
+    return noting(text`The returned settings are corrected (${setting})`);
   });
   const warning = `These settings are corrected with ${spellText(args(applied))}. The figures describe the policy without that change.`;
   return {

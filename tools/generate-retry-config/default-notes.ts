@@ -6,7 +6,7 @@
 import { ATTEMPTS_MAX, DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { isCloseWait } from '../../src/engines/retry/targets/differences.ts';
 import { policyWait, type WaitRange } from '../../src/engines/retry/wait-range.ts';
-import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
+import { arg, listText, sentenceText, type Text, text } from '../../src/kernel/text.ts';
 import type { Analysis, Finding } from './finding.ts';
 import { solves } from './policy-analysis.ts';
 import { targetConfigs } from './target-configs.ts';
@@ -70,7 +70,9 @@ function capAssumptions(context: Analysis): Text[] {
       ? `with the default cap of ${title}, ${formatTime(maxDelayMs)}`
       : `without a cap${hasTargetDefault ? `, which is the default of ${title}` : ''}`;
   const overrun = totalMs > (policy.deadlineMs ?? Infinity) ? ', which exceeds the deadline' : '';
-  return [text`${origin}; ${premise}, the waits would be ${formatWaits(waits, totalMs)}${overrun}.`];
+  return [
+    text`${origin}. ${sentenceText(text`${premise}, the waits would be ${formatWaits(waits, totalMs)}${overrun}`)}`,
+  ];
 }
 
 export function longWaitNotes(context: Analysis): Text[] {
@@ -117,7 +119,7 @@ export function unusedDeadlineFindings(context: Analysis): Finding[] {
       harm: 'may give up too early',
       outcome,
       problem: 'unused_deadline',
-      remedy: text`${remedy}; if the deadline is only an upper bound, keep the attempts`,
+      remedy: text`${remedy}. If the deadline is only an upper bound, keep the attempts`,
       suggestions: reachesDeadline ? [fix] : [],
     },
   ];

@@ -119,9 +119,12 @@ function convertJitterFromMs({ jitter, jitter_mode: mode, initial_delay_ms: dela
 
 function listTargets({ targets }: RetryRequest): Adjusted {
   if (!targets.includes(ALL_NAMES)) return undefined;
+  const names = targetNames();
+  const half = Math.ceil(names.length / 2);
+  const [first, second] = [names.slice(0, half).join(', '), names.slice(half).join(', ')];
   return {
     change: { targets: targets.filter((target) => target !== ALL_NAMES) },
-    conditions: [`A target is one of ${targetNames().join(', ')}.`],
+    conditions: [`The ${names.length} targets include ${first}. The others are ${second}.`],
   };
 }
 

@@ -42,7 +42,8 @@ export function successFindings(analysis: Analysis): Finding[] {
       : success - budgeted > BUDGET_EFFECT_MIN;
   const lowered =
     policy.retryBudget === undefined ? 'fewer' : `about ${formatPercent(Number(budgeted.toPrecision(2)))}`;
-  const budget = isBudgeted && isLimited && success > 0 ? `, but ${lowered} once the retry budget is exhausted` : '';
+  const budget =
+    isBudgeted && isLimited && success > 0 ? `. Once the retry budget is exhausted, ${lowered} succeed` : '';
   const {
     policy: { maxAttempts },
     schedule,
@@ -136,16 +137,18 @@ export function overloadFindings(analysis: Analysis): Finding[] {
   } = analysis;
   if (request.utilization === undefined || !isOverloadSimulated(analysis)) return [];
   const assumed =
-    policy.attemptTimeoutMs === undefined ? ` and an assumed attempt timeout of ${ASSUMED_TIMEOUT_MS} ms` : '';
-  const premise = `in a simulated outage of ${formatTime(OUTAGE_MS)} with ${formatPercent(request.utilization)} utilization${assumed}`;
+    policy.attemptTimeoutMs === undefined
+      ? `. The simulation assumes an attempt timeout of ${ASSUMED_TIMEOUT_MS} ms`
+      : '';
+  const premise = `in a simulated outage of ${formatTime(OUTAGE_MS)} with ${formatPercent(request.utilization)} utilization`;
   const recoveredMs = (policy.retryBudget === undefined ? unbudgeted : budgeted)?.recoveredAfterMs;
   if (recoveredMs !== undefined)
     return [
       {
-        outcome: `${premise}, the service recovers ${recoveredMs === 0 ? 'immediately' : `after ${formatTime(recoveredMs)}`} despite the retries`,
+        outcome: `${premise}, the service recovers ${recoveredMs === 0 ? 'immediately' : `after ${formatTime(recoveredMs)}`} despite the retries${assumed}`,
       },
     ];
-  const outcome = `${premise}, the service is still overloaded a minute later, with ${policy.isUnlimited ? 'unlimited' : `up to ${policy.maxAttempts}`} attempts per call`;
+  const outcome = `${premise}, the service is still overloaded a minute later, with ${policy.isUnlimited ? 'unlimited' : `up to ${policy.maxAttempts}`} attempts per call${assumed}`;
   if (budgeted?.recoveredAfterMs === undefined)
     return [
       {
@@ -155,7 +158,7 @@ export function overloadFindings(analysis: Analysis): Finding[] {
         remedy: 'Shed load at the server or add capacity, because a retry budget alone is not enough',
       },
     ];
-  const remedy = text`Limit retries to ${formatPercent(DEFAULT_BUDGET.ratio)} of successes (${arg('retry_budget')}), with which it recovers after ${formatTime(budgeted.recoveredAfterMs)}, or add a circuit breaker`;
+  const remedy = text`Limit retries to ${formatPercent(DEFAULT_BUDGET.ratio)} of successes (${arg('retry_budget')}), with which the service recovers after ${formatTime(budgeted.recoveredAfterMs)}, or add a circuit breaker`;
   const fix = { retry_budget: DEFAULT_BUDGET.ratio };
   return [{ harm: OVERLOAD, outcome, remedy, problem: 'overload', suggestions: [fix], fix }];
 }

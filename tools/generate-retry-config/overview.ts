@@ -58,25 +58,26 @@ function canRepeatEffect({ configs, policy }: Analysis): boolean {
   return configs.some(({ canDuplicate, hedges, redelivery }) => canDuplicate || hedges || redelivery !== undefined);
 }
 
-/** The clause has the waits and the errors only if the caller chose them, or if the errors make the settings safe. */
-export function describeFailingCall(analysis: Analysis): { readonly clause: Text; readonly facts: Text[] } {
+/**
+ * `behavior` continues "a failing call", in several sentences. It has the waits and the errors only if the caller chose
+ * them, or if the errors make the settings safe.
+ */
+export function describeFailingCall(analysis: Analysis): { readonly behavior: Text; readonly facts: Text[] } {
   const { request, isOmitted } = analysis;
   const isCut = analysis.warnings.some(({ rule }) => rule === 'past_deadline');
-  const waits = waitClauses(analysis);
+  const waits = describeWaits(analysis);
   const errors = retriedErrorList(analysis);
   const hasWaits = !BACKOFF_ARGUMENTS.every(isOmitted);
   const hasErrors =
     errors !== '' && (request.retry_on !== undefined || !(analysis.isRepeatable || canRepeatEffect(analysis)));
-  const behavior = listText([
-    `makes ${countAttempts(analysis)}${isCut ? ' (as far as the deadline allows)' : ''}`,
-    ...(hasWaits ? waits : []),
-    ...limitClauses(analysis),
+  const behavior = joinText([
+    `makes ${countAttempts(analysis)}${isCut ? ' (as far as the deadline allows)' : ''}.`,
+    ...limitClauses(analysis).map((limit) => `It ${limit}.`),
+    ...(hasWaits ? waits.map((wait) => text`It ${wait}.`) : []),
+    hasErrors ? `It is retried after ${errors}.` : '',
   ]);
   const others = [...(hasWaits ? [] : waits), ...(hasErrors || errors === '' ? [] : [`retries after ${errors}`])];
-  return {
-    clause: text`a failing call ${behavior}${hasErrors ? `; it is retried after ${errors}` : ''}`,
-    facts: others.length === 0 ? [] : [text`The client ${joinText(others, ', and ')}.`],
-  };
+  return { behavior, facts: others.map((predicate) => text`The client ${predicate}.`) };
 }
 
 /** The input rules have removed each target without a generator. */
@@ -145,7 +146,7 @@ export function listErrors(errors: readonly RetryableError[], labels: TargetConf
   return formatList([...new Set(listed.map((error) => labels[error] ?? ERROR_NAMES[error]))], 'or');
 }
 
-function waitClauses(analysis: Analysis): Text[] {
+function describeWaits(analysis: Analysis): Text[] {
   const { policy, configs, behavior, isOmitted } = analysis;
   const { target, most, longestMs } = behavior;
   const differs = (config: TargetConfig): boolean =>
@@ -158,7 +159,7 @@ function waitClauses(analysis: Analysis): Text[] {
   const assumed = [...backoffDefaults(analysis), ...(isCappedByDefault(analysis) ? [arg('max_delay_ms')] : [])];
   const defaults = policy.hasDefaultBackoff ? 'backoff' : listText(assumed);
   const releases = [...new Set(configs.flatMap(({ waitsRelease }) => waitsRelease ?? []))];
-  const release = releases.length === 0 ? '' : ` (as of ${releases.join('; ')})`;
+  const release = releases.length === 0 ? '' : ` (as of ${formatList(releases)})`;
   const origin = text`${assumed.length === 0 ? '' : text` with quorate’s default ${defaults}`}${release}`;
   const deadlineMs = target?.hasDeadline === false ? Infinity : (most.policy.deadlineMs ?? Infinity);
   const waits = attempts
@@ -171,7 +172,8 @@ function waitClauses(analysis: Analysis): Text[] {
   const isArbitrary = policy.hasDefaultBackoff && assumed.length > 0;
   const total = isArbitrary ? `about ${formatTime(totalWaitMs.mean)} in total` : formatWaits(waits, totalWaitMs.mean);
   const outageMs = target?.outageWaitMs ?? Infinity;
-  const outage = outageMs < longestMs ? `, or up to ${formatTime(outageMs)} if it starts during an outage` : '';
+  const outage =
+    outageMs < longestMs ? `. A call that starts during an outage waits up to ${formatTime(outageMs)}` : '';
   return [text`waits ${total}${origin}${outage}`];
 }
 

@@ -140,7 +140,7 @@ test('the summary opens with the most severe problem, and has the remedy of ever
     const findings = findingsOf(analysis);
     const problems = findings.filter(({ remedy }) => remedy !== undefined);
     const { summary } = renderAnswer(answerOf(analysis, findings));
-    expect(new RegExp(`^[^.:]*settings ${problems[0]?.harm}: `).test(summary)).toBe(problems.length > 0);
+    expect(new RegExp(`^[^.:]*settings ${problems[0]?.harm}\\. `).test(summary)).toBe(problems.length > 0);
     for (const { remedy = '' } of problems) expect(summary).toContain(spellText(remedy));
   });
 });

@@ -113,7 +113,7 @@ function shortDeadlineFinding(analysis: PolicyAnalysis, deadlineMs: number): Fin
   return {
     harm: BROKEN_RETRIES,
     isRequested: request.deadline_ms !== undefined && shorten === undefined,
-    outcome: text`${deadlineSubject(analysis, deadlineMs)} covers all attempts and waits, so ${effect}`,
+    outcome: text`${deadlineSubject(analysis, deadlineMs)} covers all attempts and waits. Therefore, ${effect}`,
     remedy: text`To allow ${wanted} attempts, ${listText(options, 'or')}${condition}`,
     problem: 'short_deadline',
     suggestions: [raise, lower].filter((each) => each !== undefined),
@@ -124,7 +124,7 @@ function shortDeadlineFinding(analysis: PolicyAnalysis, deadlineMs: number): Fin
 function missingTimeoutFindings(analysis: PolicyAnalysis, deadlineMs: number): Finding[] {
   if (!lacksExpectedTimeout(analysis)) return [];
   const isRequested = analysis.request.deadline_ms !== undefined;
-  const outcome = text`${deadlineSubject(analysis, deadlineMs)} covers all attempts and waits, so a hanging attempt uses it up and is never retried`;
+  const outcome = text`${deadlineSubject(analysis, deadlineMs)} covers all attempts and waits. Therefore, a hanging attempt uses it up and is never retried`;
   const found = { harm: BROKEN_RETRIES, isRequested, outcome, problem: 'missing_timeout' } as const;
   const { target, most } = analysis.behavior;
   if (target?.timeouts.attemptTimeoutMs === Infinity) {

@@ -98,7 +98,7 @@ test('warns that gRPC makes five attempts when nine are requested', () => {
     amplification,
   } = generate({ max_attempts: 9, targets: ['grpc'] });
   expect(configs[0]?.warnings.join(' ')).toMatch(/5 attempts/);
-  expect(summary).toMatch(/gRPC [^.]*: a failing call makes only 5 of the 9 requested attempts/);
+  expect(summary).toMatch(/gRPC [^.]*\. A failing call makes only 5 of the 9 requested attempts/);
   expect(success).toBeCloseTo(1 - 0.1 ** 5, 12);
   expect(amplification.outage).toBe(5);
 });
@@ -156,10 +156,10 @@ test.each([
 test('the summary explains a deadline that prevents retries', () => {
   const policy = { max_attempts: 4, initial_delay_ms: 2000, jitter_mode: 'none', retry_on: ['timeout'] };
   const short = generate({ ...policy, targets: ['polly'], deadline_ms: 3000 });
-  expect(short.summary).toMatch(/the deadline of 3000 ms .* at most 2 of the 4 attempts/);
+  expect(short.summary).toMatch(/The deadline of 3000 ms .* at most 2 of the 4 attempts/);
   const long = { ...policy, deadline_ms: 60_000 };
   expect(generate({ ...long, attempt_timeout_ms: 60_000 }).summary).toContain('after 60 s is never retried');
-  expect(generate({ ...long, attempt_timeout_ms: 1000 }).summary).not.toContain('the deadline of');
+  expect(generate({ ...long, attempt_timeout_ms: 1000 }).summary).not.toContain('The deadline of');
 });
 
 test.each<[object, number | undefined]>([
@@ -219,7 +219,7 @@ test.each<[object, RegExp]>([
   [{ targets: ['grpc'], deadline_ms: 5000, attempt_timeout_ms: 1000 }, /is never retried\. Apply the attempt timeout/],
   [{ targets: ['temporal'], attempt_timeout_ms: 10_000 }, /^(?!.*no effect)/],
   [{ max_attempts: 1, layers: [3, 3] }, /3 × 3 = 9 attempts.*This layer retries nothing/],
-  [{ max_attempts: 3, failure_rate: 0.5, retry_budget: 0.1 }, /87.5%.*but about 5\d% once the retry budget/],
+  [{ max_attempts: 3, failure_rate: 0.5, retry_budget: 0.1 }, /87.5%.*Once the retry budget is exhausted, about 5\d%/],
   [{ targets: ['urllib3'], initial_delay_ms: 1000, deadline_ms: 3000 }, /deadline_ms does not end a call/],
   [{ targets: ['tenacity'], initial_delay_ms: 1000, deadline_ms: 3000 }, /starts no attempt after 3000 ms/],
   [{ targets: ['temporal'], max_attempts: 1, deadline_ms: 60_000 }, /start-to-close timeout, here 60 s/],
@@ -267,13 +267,13 @@ test.each<[object, RegExp]>([
   [{ targets: ['step-functions'], retry_on: ['server_error'] }, /^(?!.*excludes HTTP 503).*rate_limited/],
   [{ attempt_timeout_ms: 1000, retry_on: ['unavailable'] }, /fails without a retry/],
   [{ targets: ['envoy'], attempt_timeout_ms: 1000, retry_on: ['connection_reset'] }, /^(?!.*fails without a retry)/],
-  [{ targets: ['envoy'], attempt_timeout_ms: 60_000 }, /without deadline_ms, the deadline of 60 s/],
+  [{ targets: ['envoy'], attempt_timeout_ms: 60_000 }, /Without deadline_ms, the deadline of 60 s/],
   // Eight doubling waits total 510 s, and 22 more of 300 s stay within two hours: 30 retries.
   [
     { targets: ['polly'], initial_delay_ms: 2000, max_delay_ms: 300_000, jitter_mode: 'none', deadline_ms: 7_200_000 },
-    /^[^.]*too early: with quorate’s default of 5.* after about 30 s .* max_attempts to 31;/,
+    /^[^.]*too early\. With quorate’s default of 5.* after about 30 s .* max_attempts to 31\./,
   ],
-  [{ deadline_ms: 7_200_000 }, /^[^.]*too early: with quorate’s default of 5.* even 100 attempts with a max_delay_ms/],
+  [{ deadline_ms: 7_200_000 }, /^[^.]*too early\. With quorate’s default of 5.* even 100 attempts with a max_delay_ms/],
   [{ targets: ['grpc'], deadline_ms: 60_000 }, /^(?!.*long before the deadline)/],
   [{ max_attempts: 5, deadline_ms: 60_000 }, /^(?!.*long before the deadline)/],
   [{ deadline_ms: 1000 }, /^(?!.*long before the deadline)/],

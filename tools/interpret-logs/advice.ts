@@ -104,7 +104,7 @@ const COMMON_STEPS: Readonly<Record<string, readonly string[]>> = {
     'Check whether the other replicas hold all acknowledged writes. Until then, change nothing on this disk.',
     'Check the kernel log for the device that failed. Network storage that was disconnected may only need to be mounted again.',
     'If the disk is faulty and holds the only copy, copy the readable data to another disk, and repair the copy, never the original.',
-    'If other replicas have the data, give the node a new disk and let it resync; keep the old disk until it finishes.',
+    'If other replicas have the data, give the node a new disk and let it resync. Keep the old disk until it finishes.',
   ],
 };
 

@@ -24,7 +24,7 @@ test('three partitions in quick succession stay apart, and each rejoin is an out
     page_html,
   } = await call({ logs: pasted('etcd-three-rejoins'), include: ['page_html'] });
   expect(summary).toMatch(
-    /^Writes stopped at least 3 times, first at [^,]* UTC, for about 8.3 s in all; n1 caused 2 [^.]*rejoining[^.]*\. .*higher term.*\. Enable --pre-vote/,
+    /^Writes stopped at least 3 times, first at [^,]* UTC, for about 8.3 s in all\. n1 caused 2 [^.]*rejoining\. .*higher term.*\. Enable --pre-vote/,
   );
   expect(outages.map(({ node, trigger }) => `${node} ${trigger}`)).toEqual(['n2 rejoin', 'n1 rejoin', 'n1 rejoin']);
   expect(outages[0]?.evidence.map(({ excerpt }) => excerpt).join()).toMatch(/MsgAppResp.*became leader/);
@@ -60,13 +60,13 @@ test('a detailed result that exceeds the size limit keeps its outages', async ()
 test('a brief answer to pasted text quotes the line that states why a start failed', async () => {
   const { summary } = await call({ logs: pasted('postgresql-failed-start'), response_format: 'brief' });
   expect(summary).toMatch(
-    /^[^.]*db:5 logs ".*FATAL: using recovery command file "recovery.conf" is not supported"\. Fix/,
+    /^[^.]*\. db:5 logs ".*FATAL: using recovery command file "recovery.conf" is not supported"\. Fix/,
   );
 });
 
 test.each([
-  ['valkey-empty-1', /restarted without its data[^.]*probably lost\. .*Restore a backup/],
-  ['valkey-min-replicas', /partitioned[^.]*may be lost\. Replay/],
+  ['valkey-empty-1', /restarted without its data[^.]*\. Acknowledged writes are probably lost\. .*Restore a backup/],
+  ['valkey-min-replicas', /partitioned\. [^.]*may be lost\. .*Replay/],
   ['kafka-faults', /^Writes stopped at least \d+ times.*acks=all/],
   ['valkey-healthy', /^These logs show no failure/],
 ])('the brief answer for %s has the cause and the remedy, in 4 KB', async (id, expected) => {

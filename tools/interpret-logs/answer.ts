@@ -10,6 +10,7 @@ import type { Diagnosis } from '../../src/engines/logs/rank-findings.ts';
 import { EDGE_MS } from '../../src/engines/logs/thresholds.ts';
 import { isEvent, isExcerpt } from '../../src/engines/logs/timeline/incident.ts';
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
+import { toSentence } from '../../src/kernel/format.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
 import { args, joinText, quote, type Text, text } from '../../src/kernel/text.ts';
 import { settingOf } from './advice.ts';
@@ -19,7 +20,7 @@ import { isTimed, onsetOf } from './findings-report.ts';
 import { inputNotes } from './input-notes.ts';
 import { leaderNotes } from './leaders.ts';
 import type { LogSources } from './log-sources.ts';
-import { describeEffect, describeOutages, describeWorst } from './outages-report.ts';
+import { type Conclusion, describeEffect, describeOutages, describeWorst } from './outages-report.ts';
 import { type QuestionMatch, questionNotes } from './question.ts';
 import { remedyFor } from './remedies.ts';
 import { mergeOrigins, roleNotes } from './roles-report.ts';
@@ -72,7 +73,7 @@ function uneventfulAnswer(finding: Diagnosis, analysis: Analysis): Answer {
   const { mode, confirmWith } = finding;
   const purpose = mode === 'healthy' ? 'To rule one out' : 'If you suspect a failure';
   return {
-    outcome: `${describeConclusion(finding, analysis)}.`,
+    outcome: describeConclusion(finding, analysis),
     remedy: confirmWith && `${purpose}, check ${confirmWith}.`,
   };
 }
@@ -87,12 +88,12 @@ function problemAnswer({ analysis, findings: [first, second], quotes, unresolved
     opening?.isAboutPeer === false && !isQuoted ? text`As the outage began, ${quoteLine(opening, quotes)}.` : undefined;
   // A cause that rests on one line needs that line, which names the path, address or error.
   const isLineTheCause = outage?.trigger === undefined && first.basis !== 'logs';
-  const clauses = [
+  const outcome = joinText([
     describeConclusion(first, analysis),
-    outage === undefined ? describeEffect(analysis) : undefined,
-    dataRisk && (outage ?? analysis.outages[0])?.loss === undefined ? `also, ${dataRisk.cause}` : undefined,
-    isLineTheCause ? evidence : undefined,
-  ];
+    outage === undefined ? toSentence(describeEffect(analysis) ?? '') : undefined,
+    dataRisk && (outage ?? analysis.outages[0])?.loss === undefined ? `Also, ${dataRisk.cause}.` : undefined,
+    isLineTheCause ? evidence && text`${evidence}.` : undefined,
+  ]);
   const remedy = remedyFor(first, situation);
   const setting = settingOf(first, situation);
   const isUnconfirmed = !isEstablished(first, situation);
@@ -103,13 +104,13 @@ function problemAnswer({ analysis, findings: [first, second], quotes, unresolved
   // A doubt leaves the summary no room for the quotation, and a brief result has the finding's own lines.
   const isMinor = isUnconfirmed && confirmation !== '' && first.evidence.length > 0;
   return {
-    outcome: text`${joinText(clauses, '; ')}.`,
+    outcome,
     facts: [
       first.mode === 'process_pause' ? undefined : onset,
       isMinor ? undefined : quotation,
       unresolved.length === 0 || (outage !== undefined && outage.end === undefined)
         ? undefined
-        : `When the logs end, ${unresolved.join('; ')}.`,
+        : `When the logs end, ${unresolved.join(', and ')}.`,
       outage && describeWorst(analysis),
     ],
     remedy: `${remedy.action}${setting === undefined ? '' : ` (related setting: ${setting})`}.`,
@@ -126,24 +127,28 @@ function problemAnswer({ analysis, findings: [first, second], quotes, unresolved
 /** Says what happened and when, and how far the logs prove it. */
 function describeConclusion(finding: Diagnosis, analysis: Analysis): string {
   const { situation, partial } = analysis;
-  const clause = conclusionClause(finding, analysis);
-  return partial === undefined ? asSentence(clause, situation.names) : `Partial result: ${clause}`;
+  const clauses = present([...conclusionClauses(finding, analysis), finding.possibleCauses]);
+  const sentences = clauses.map((clause, index) =>
+    index === 0 && partial !== undefined ? `Partial result: ${clause}.` : `${asSentence(clause, situation.names)}.`,
+  );
+  return sentences.join(' ');
 }
 
-function conclusionClause(finding: Diagnosis, interpretation: Interpretation): string {
+function conclusionClauses(finding: Diagnosis, interpretation: Interpretation): (string | undefined)[] {
   const { situation } = interpretation;
-  const { mode, cause, isRestated, isDoubted, isDefault, outage } = finding;
+  const { mode, isRestated, isDoubted, isDefault, outage } = finding;
   // The clause about a single outage has the time.
   const time =
     isTimed(finding, situation) && !isWithOnlyOutage(finding, interpretation)
       ? ` (${formatUtcTime(onsetOf(finding), situation)})`
       : '';
-  const event = outage === undefined ? `${cause}${time}` : describeOutages(outage, interpretation);
-  if (BENIGN.has(mode)) return `no failure was found; ${event}`;
-  if (mode === 'insufficient_evidence') return isDefault ? event : `no cause was found, but ${event}`;
-  if (isEstablished(finding, situation)) return event;
-  if (isRestated && !isDoubted && outage === undefined) return `${event}, but the root cause is not proven`;
-  return `the logs suggest, but do not prove, that ${event}`;
+  const { event, cause, loss }: Conclusion =
+    outage === undefined ? { event: `${finding.cause}${time}` } : describeOutages(outage, interpretation);
+  if (BENIGN.has(mode)) return ['no failure was found', event, cause, loss];
+  if (mode === 'insufficient_evidence') return [isDefault ? event : `no cause was found, but ${event}`, cause, loss];
+  if (isEstablished(finding, situation)) return [event, cause, loss];
+  if (isRestated && !isDoubted && outage === undefined) return [`${event}, but the root cause is not proven`];
+  return [`the logs suggest, but do not prove, that ${event}`, cause && `they also suggest that ${cause}`, loss];
 }
 
 function isWithOnlyOutage(finding: Diagnosis, { outages: [only, second] }: Interpretation): boolean {
@@ -163,7 +168,7 @@ function isEstablished({ certainty, mode, outage }: Diagnosis, situation: Situat
 
 function describeDoubt(confirmation: string, alternative: Diagnosis | undefined): string {
   if (confirmation === '') return alternative === undefined ? '' : `Another possible cause: ${alternative.cause}.`;
-  return `To confirm the cause, ${confirmation}${alternative ? `; another possible cause: ${alternative.cause}` : ''}.`;
+  return `To confirm the cause, ${confirmation}${alternative ? `. Another possible cause: ${alternative.cause}` : ''}.`;
 }
 
 /** The text after this pattern in a log line would read as the next sentence of the answer. */
@@ -205,8 +210,8 @@ function episodeNotes({ episodes, findings: [worst], situation }: Interpretation
   };
   const count = `${episodes.length} incidents`;
   return isSame(worst, latest)
-    ? { conditions: [`This is the worst and the latest of ${count}; in the one before${describe(previous)}.`] }
-    : { conditions: [`This is the worst of ${count}; in the latest${describe(latest)}.`] };
+    ? { conditions: [`This is the worst and the latest of ${count}. In the one before${describe(previous)}.`] }
+    : { conditions: [`This is the worst of ${count}. In the latest${describe(latest)}.`] };
 }
 
 function nextSteps({ input, analysis, findings: [first], quotes }: Diagnosed): Additions['nextSteps'] {

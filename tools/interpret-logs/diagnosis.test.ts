@@ -68,7 +68,7 @@ test('the worst incident comes first, and the latest second', () => {
   );
   expect(findings.map(({ mode }) => mode)).toEqual(['disk_full_quota', 'deadlock']);
   expect(summary).toMatch(
-    /^[^.]*\(2026-05-04 06:00:00 UTC\).*worst of 2 incidents; in the latest, at 2026-05-04 09:00:00/,
+    /^[^.]*\(2026-05-04 06:00:00 UTC\).*worst of 2 incidents\. In the latest, at 2026-05-04 09:00:00/,
   );
 });
 

@@ -59,7 +59,7 @@ export function findingRow(
     mode,
     confidence: confidenceOf(finding, certainty),
     certainty,
-    root_cause: cause,
+    root_cause: finding.possibleCauses === undefined ? cause : `${cause}: ${finding.possibleCauses}`,
     nodes: nodes.map((node) => names.names[node] ?? ''),
     ...defined({
       setting: settingOf(finding, situation),

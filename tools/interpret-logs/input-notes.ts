@@ -30,7 +30,7 @@ function ignoredNodes({ paths, nodes = [] }: LogRequest): readonly IgnoredArgume
     return [
       {
         path: 'nodes',
-        reason: text`it applies only to ${arg('paths')}; name an inline log with ${arg('logs[].node')}`,
+        reason: text`it applies only to ${arg('paths')}. Name an inline log with ${arg('logs[].node')}`,
       },
     ];
   const reason = `there ${paths.length === 1 ? 'is' : 'are'} only ${plural(paths.length, 'path')}`;
@@ -67,7 +67,7 @@ function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Add
       limits.size === 0
         ? ''
         : text`The ${formatList([...limits])} allowed analyzing only the start of the logs: ${remedy}.`,
-      exceeded.length === 0 ? '' : `A limit was reached: ${exceeded.join('; ')}.`,
+      exceeded.length === 0 ? '' : exceeded.map((limit) => `A limit was reached: ${limit}.`).join(' '),
     ],
   };
 }
@@ -97,7 +97,11 @@ function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Inciden
   const missed = groupsOf(true).map(([reason, names]) => `${shortened(names).join(', ')} (${reason})`);
   return {
     conditions: [
-      missed.length === 0 ? '' : `Not analyzed: ${shortened(missed).join('; ')}.`,
+      missed.length === 0
+        ? ''
+        : shortened(missed)
+            .map((files) => `Not analyzed: ${files}.`)
+            .join(' '),
       unknown.length === 0 || !needsFormats
         ? ''
         : `No line was recognized in ${namesOrCount(unknown.map(({ name }) => relative(name)))}.`,
@@ -137,7 +141,7 @@ function systemNotes({ system }: LogRequest, { logs, otherSystem }: LogSources):
   if (otherSystem === undefined || logs.some(({ recognized }) => recognized > 0)) return {};
   return {
     conditions: [
-      text`Some lines match messages of ${otherSystem}, which the given system excludes; omit ${arg('system')} to include them.`,
+      text`Some lines match messages of ${otherSystem}, which the given system excludes. Omit ${arg('system')} to include them.`,
     ],
   };
 }

@@ -83,7 +83,7 @@ test('slow requests are reported in the innermost service, with their route', as
       ['front', ms + 10, served(200, ms + 10, path)],
     ];
   });
-  expect(summary).toMatch(/60 of 119 requests to prices were slow .*all on GET \/search.*so were 60 of 119 to front/);
+  expect(summary).toMatch(/60 of 119 requests to prices were slow .*all on GET \/search.*So were 60 of 119 to front/);
 });
 
 test("the first error is the callee's, even if its clock is late", async () => {

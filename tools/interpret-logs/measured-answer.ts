@@ -129,7 +129,7 @@ function describeChange(change: Change, { quotes, analysis }: Measured): Text {
   if (trend === 'slow_hop') {
     const from = nameIn(analysis.measurements.table.serviceNameOf(after.node));
     const hop = from === service ? `steps within ${service}` : `hops between ${from} and ${service}`;
-    return text`${formatShare(change)} ${hop} were slow${otherwise}${took}; the delay ends at ${quoteLine(line, quotes)}`;
+    return text`${formatShare(change)} ${hop} were slow${otherwise}${took}. The delay ends at ${quoteLine(line, quotes)}`;
   }
   const where =
     only === undefined
@@ -138,7 +138,7 @@ function describeChange(change: Change, { quotes, analysis }: Measured): Text {
   const callers = others
     .slice(0, OTHER_SERVICES_MAX - 1)
     .map((other) => `${formatShare(other)} to ${nameIn(other.service)}`);
-  const also = callers.length === 0 ? '' : `; so ${trend === 'failed' ? 'did' : 'were'} ${formatList(callers)}`;
+  const also = callers.length === 0 ? '' : `. So ${trend === 'failed' ? 'did' : 'were'} ${formatList(callers)}`;
   return `${formatShare(change)} requests to ${service} ${VERBS[trend]}${otherwise}${where}${trend === 'slow' ? took : ''}${also}`;
 }
 

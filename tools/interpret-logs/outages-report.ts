@@ -47,8 +47,16 @@ function requestsOf(change: Change): { service: string; failed: number; of: numb
   return { service: nameIn(service), failed: count, of };
 }
 
-/** Returns the conclusion: `writes stopped at TIME for about 3.5 s because n1, the leader, died; n2 took over`. */
-export function describeOutages(outage: LoggedOutage, interpretation: Interpretation): string {
+/** The clauses of a conclusion. Each becomes a sentence. */
+export interface Conclusion {
+  /** E.g. `writes stopped at TIME for about 3.5 s because n1, the leader, died, after which n2 took over`. */
+  readonly event: string;
+  /** The cause, if the event does not name it. */
+  readonly cause?: string;
+  readonly loss?: string;
+}
+
+export function describeOutages(outage: LoggedOutage, interpretation: Interpretation): Conclusion {
   const { outages, situation } = interpretation;
   if (outage.basis !== 'failover') return describeRefusals(outage, interpretation);
   const records = outages.map((each) => outageRecord(each, situation));
@@ -57,27 +65,31 @@ export function describeOutages(outage: LoggedOutage, interpretation: Interpreta
   const startMs = outages.reduce((earliest, each) => Math.min(earliest, startOf(each)), Number.POSITIVE_INFINITY);
   const start = situation.fromMs === undefined ? '' : ` at ${formatUtcTime(startMs, situation)}`;
   const loss = describeLoss(interpretation);
-  const ending = loss && `; ${loss}`;
   if (outages.length === 1) {
     const end = outage.end === undefined ? ' (until the logs end)' : '';
-    return `${writes} stopped${start}${length && ` for ${length}`}${end} because ${describeTrigger(outage, situation)}${ending}`;
+    const event = `${writes} stopped${start}${length && ` for ${length}`}${end} because ${describeTrigger(outage, situation)}`;
+    return { event, loss };
   }
   const rank = outage === outages[0] ? 'the worst of these outages' : 'one outage';
   const isUniform = outages.every((each) => each.trigger === outage.trigger);
   const trigger = describeTrigger({ ...outage, leaderAfter: undefined }, situation);
   const cause = (isUniform && describeRepeats(records)) || `${rank} began when ${trigger}`;
   // An outage may leave no line in the logs.
-  return `${writes} stopped at least ${outages.length} times${start && `, first${start}`}${length && `, for ${length} in all`}; ${cause}${ending}`;
+  const event = `${writes} stopped at least ${outages.length} times${start && `, first${start}`}${length && `, for ${length} in all`}`;
+  return { event, cause, loss };
 }
 
 /** The lines show the requests that failed, and not whether others succeeded. */
-function describeRefusals(outage: LoggedOutage, interpretation: Interpretation): string {
+function describeRefusals(outage: LoggedOutage, interpretation: Interpretation): Conclusion {
   const { situation } = interpretation;
   const { leaderBefore, leaderAfter, loss } = outage;
   const takeover =
     leaderAfter === leaderBefore ? '' : `, until ${formatNodes([leaderAfter ?? -1], situation.names)} took over`;
   const refusals = describeTrigger({ ...outage, leaderAfter: leaderBefore }, situation);
-  return `${refusals} ${describeTime(outage, situation)}${takeover}${loss ? `; ${describeLoss(interpretation)}` : ''}`;
+  return {
+    event: `${refusals} ${describeTime(outage, situation)}${takeover}`,
+    loss: loss ? describeLoss(interpretation) : '',
+  };
 }
 
 function describeTime(outage: LoggedOutage, situation: Situation): string {

@@ -330,7 +330,7 @@ test.each([
   ['ERROR The flux capacitor failed', false],
   ['FATAL: requested WAL segment 000000010000000000000003 has already been removed', true],
 ])('%s casts doubt on the given system: %s', (line, isDoubted) => {
-  expect(interpretAt([[0, line]], 'kafka').summary.includes('omit system')).toBe(isDoubted);
+  expect(interpretAt([[0, line]], 'kafka').summary.includes('Omit system')).toBe(isDoubted);
 });
 
 test('a truncated AOF is reported although Redis then starts', () => {

@@ -67,16 +67,16 @@ const BY_EVENT: Readonly<Record<string, string>> = {
   already_registered: 'Restart the node after its old session has expired, and check that no other node has its id',
   bootstrap_refused: 'Check that no node is running, and bootstrap only the node with the most recent data',
   cluster_id_mismatch:
-    'Check for a wrong peer address or a node that bootstrapped again; back up both sides before you rejoin one',
+    'Check for a wrong peer address or a node that bootstrapped again. Back up both sides before you rejoin one',
   conflict_abort: 'Retry the aborted transactions, and reduce concurrent writes to the same rows',
   duplicate_id: 'Give each node a unique identity, and check for a copied data directory',
   entries_missing:
-    'Keep the node stopped; if the others have a quorum, remove it and add it again with its data moved aside',
+    'Keep the node stopped. If the others have a quorum, remove it and add it again with its data moved aside',
   lock_wait: 'Find the session that holds the lock, and shorten its transaction',
   out_of_memory: "Lower the server's memory settings, or raise the memory limit of its host or container",
   refused: 'Check that the peer is running and listens at that address, and read its log',
-  response: 'Check why that member lost contact and campaigned; use pre-vote, so that its return deposes no leader',
-  rollback: 'Save the rolled-back writes and reapply those that you need; require a majority to acknowledge writes',
+  response: 'Check why that member lost contact and campaigned. Use pre-vote, so that its return deposes no leader',
+  rollback: 'Save the rolled-back writes and reapply those that you need. Require a majority to acknowledge writes',
   unnamed_client: 'Check both addresses in that line: unknown ones indicate an intrusion through an exposed port',
   wal_segment_missing: 'Resync the replica from a node with all the data, and retain more of the replication log',
 };
@@ -124,8 +124,8 @@ const BY_MODE: Readonly<Record<FailureMode, string>> = {
   dns_failure: 'Check that the name resolves from this node, and that the node with that name is running',
   auth_failure: 'Compare the credentials, certificates and security settings of both ends',
   leader_starvation_or_network: "Check the leader's CPU, disk latency and network at that time",
-  leadership_transfer: 'If nobody planned it, check which operator or tool requested the transfer',
-  planned_restart: 'If nobody planned it, check which supervisor or health check stopped the server',
+  leadership_transfer: 'If nobody planned the transfer, check which operator or tool requested it',
+  planned_restart: 'If nobody planned the shutdown, check which supervisor or health check stopped the server',
   healthy: 'No action is needed',
   insufficient_evidence: 'Start with that line, and read the logs of the other nodes for the same time',
 };

@@ -43,7 +43,7 @@ export function missingRoles(origins: Origins, sources: number): readonly Role[]
 
 export function roleNotes(input: LogRequest, origins: Origins, sources: number): Additions {
   const missing = missingRoles(origins, sources);
-  const note = text`No ${formatList(missing, 'or')} was found in the lines; ${arg('roles')} assigns a field or a pattern.`;
+  const note = text`No ${formatList(missing, 'or')} was found in the lines. ${arg('roles')} assigns a field or a pattern.`;
   return { conditions: unusedRoleNotes(input, origins), details: missing.length === 0 ? [] : [minor(note)] };
 }
 

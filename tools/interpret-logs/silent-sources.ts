@@ -66,7 +66,7 @@ export function silentSourceNotes(sources: readonly SilentSource[], quotes: Quot
     .flat();
   const last = undated[0]?.last;
   const ending =
-    last && text`; ${quotes.placeOf(last)} ends with ${quote(quotes.messageOf(last, 2 * QUOTED_LENGTH_MAX))}`;
+    last && text`. ${quotes.placeOf(last)} ends with ${quote(quotes.messageOf(last, 2 * QUOTED_LENGTH_MAX))}`;
   return {
     conditions: [
       empty.length === 0 ? '' : `Nothing was logged by ${namesOf(empty)}.`,

@@ -59,7 +59,7 @@ test('parses lines in the plain format', () => {
 
 test('a healed split brain reports the healing and the discarded write', () => {
   const { summary, findings } = interpret({ logs: [{ text: PLAIN }], response_format: 'brief' });
-  expect(summary).toMatch(/the partition healed; also, .* last-writer-wins, which discarded/);
+  expect(summary).toMatch(/the partition healed\. .* Also, .* last-writer-wins, which discarded/);
   expect(findings[0]?.evidence.map(({ line }) => line).sort()).toEqual([3, 4, 6]);
   expect([summary, findings[0]?.recovery].join()).not.toMatch(/rejoin/);
 });
@@ -127,14 +127,13 @@ test('lists each event once in the timeline', () => {
 });
 
 test('reports leaders per election and in the answer', () => {
-  const { leaders, assumptions } = interpret({ logs: killed });
+  const { leaders, summary, assumptions } = interpret({ logs: killed });
   expect(leaders).toEqual([
     { leader: 'n2', term: 2, from: '2026-11-22 10:20:02', until: '2026-11-22 10:20:31', ended: 'lost' },
     { leader: 'n3', term: 3, from: '2026-11-22 10:20:31', ended: 'leading' },
   ]);
-  expect(assumptions).toEqual(
-    expect.arrayContaining(['n3 leads at the end, in term 3.', 'The logs show 2 elections.']),
-  );
+  expect(summary).toContain('n3 leads at the end, in term 3.');
+  expect([summary, ...assumptions].join(' ')).toContain('The logs show 2 elections.');
 });
 
 const etcdLines = (node: string, lines: readonly string[]) => ({
@@ -176,13 +175,12 @@ test('counts the elections omitted from a truncated timeline', () => {
       lines.filter((line) => line.includes(id)),
     ),
   );
-  const { timeline, timeline_omits: omits, leaders, assumptions } = interpret({ logs });
+  const { timeline, timeline_omits: omits, leaders, summary, assumptions } = interpret({ logs });
   const listed = timeline.filter((line) => / led, term \d+$/.test(line)).length;
   expect([listed > 0, omits?.elections]).toEqual([true, 20 - listed]);
   expect(leaders.at(-1)).toMatchObject({ leader: 'n1', term: 21, ended: 'leading' });
-  expect(assumptions).toEqual(
-    expect.arrayContaining(['n1 leads at the end, in term 21.', 'The logs show 20 elections.']),
-  );
+  expect(summary).toContain('n1 leads at the end, in term 21.');
+  expect([summary, ...assumptions].join(' ')).toContain('The logs show 20 elections.');
 });
 
 test('starts a new leadership period when a leader reacquires its lock, even after many repeated messages', () => {
@@ -191,12 +189,12 @@ test('starts a new leadership period when a leader reacquires its lock, even aft
   const leads = (from: number) =>
     Array.from({ length: 60 }, (_, n) => `${at(from + n * 10)} INFO: no action. I am (pg-1), the leader with the lock`);
   const text = [...leads(0), `${at(601)} INFO: demoted self because DCS is not accessible`, ...leads(610)].join('\n');
-  const { leaders, assumptions } = interpret({ logs: [{ node: 'pg-1', text }] });
+  const { leaders, summary } = interpret({ logs: [{ node: 'pg-1', text }] });
   expect(leaders.map(({ from, ended }) => [from, ended])).toEqual([
     [undefined, 'lost'],
     ['2026-03-04 08:10:10', 'leading'],
   ]);
-  expect(assumptions).toContain('pg-1 leads at the end, the only leader, interrupted once.');
+  expect(summary).toContain('pg-1 leads at the end, the only leader, interrupted once.');
 });
 
 test('quotes log content as truncated data without control characters', () => {

@@ -71,7 +71,7 @@ export function analyzeCluster(
   return {
     findings: {
       ...findings,
-      details: [isSynthetic ? 'Key names are synthetic; real keys would land on different nodes.' : undefined],
+      details: [isSynthetic ? 'Key names are synthetic. Real keys would land on different nodes.' : undefined],
       nextSteps: [
         ...(needed === undefined ? [] : [needed.text, load.requestsNote]),
         // A load balancer cannot salt the key of a session or a URL.

@@ -1,6 +1,6 @@
 /** Assembles the answer of `plan_partitions`, whose request may ask several questions at once. */
 import { type Additions, type Answer, mergeAdditions, present } from '../../src/kernel/answer.ts';
-import { plural } from '../../src/kernel/format.ts';
+import { formatList, plural } from '../../src/kernel/format.ts';
 import { type Text, text } from '../../src/kernel/text.ts';
 import { isCassandra } from './products.ts';
 import type { PartitionReport } from './schema.ts';
@@ -22,15 +22,30 @@ export function answerOf(...findings: readonly (Findings | undefined)[]): Answer
   return { ...additions, outcome };
 }
 
-/** The first result of a placement names its algorithm. */
-export function placementResults(algorithm: string, results: readonly (Text | undefined)[]): Text[] {
+/** The first result of a placement names its algorithm, as a lookup does. */
+export function placementResults(algorithm: string, lookup: string | undefined, results: Findings['results']): Text[] {
+  if (lookup !== undefined) return present([lookup, ...present(results)]);
   return present(results).map((result, index) => (index === 0 ? text`${algorithm}: ${result}` : result));
 }
 
+/** The fields of a lookup that say where a key goes. The others are intermediate values. */
+const DESTINATIONS = ['slot', 'partition', 'shard', 'bucket', 'token', 'server', 'node'];
+
 export function describeFirstLookup(algorithm: string, lookups: PartitionReport['lookups']): string | undefined {
-  const fields = Object.entries(lookups[0] ?? {}).flatMap(([name, value]) =>
-    typeof value === 'object' || (name === 'node' && isCassandra(algorithm)) ? [] : [`${name} ${value}`],
-  );
-  if (fields.length === 0) return lookups.length === 0 ? undefined : `${plural(lookups.length, 'lookup')}.`;
-  return `${fields.join(', ')}${lookups.length === 1 ? '' : ` (first of ${lookups.length} lookups)`}.`;
+  if (lookups[0] === undefined) return undefined;
+  const { key, ...values } = lookups[0];
+  const fields = (isDestination: boolean): string[] =>
+    Object.entries(values)
+      .filter(([name, value]) => typeof value !== 'object' && !(name === 'node' && isCassandra(algorithm)))
+      .filter(([name]) => DESTINATIONS.includes(name) === isDestination)
+      .map(([name, value]) => `${name} ${String(value)}`);
+  const [destinations, others] = [fields(true), fields(false)];
+  if (destinations.length + others.length === 0)
+    return `With ${algorithm}, the result has ${plural(lookups.length, 'lookup')}.`;
+  const predicate =
+    key === undefined || destinations.length === 0
+      ? `has ${formatList([...destinations, ...others])}`
+      : `maps to ${formatList(destinations)}${others.length === 0 ? '' : ` (${others.join(', ')})`}`;
+  const count = lookups.length === 1 ? '' : ` (first of ${lookups.length} lookups)`;
+  return `With ${algorithm}, ${key === undefined ? 'the lookup' : `the key ${String(key)}`}${count} ${predicate}.`;
 }

@@ -48,10 +48,10 @@ export function describeCluster(
   const limits = omitsBalance
     ? []
     : [
-        isEven ? 'The balance holds for many keys with similar load; few keys or a hot key cause skew.' : undefined,
+        isEven ? 'The balance holds for many keys with similar load. Few keys or a hot key cause skew.' : undefined,
         isKeySpace && workload === undefined ? describeRingVariation(cluster) : undefined,
         hasFewKeys
-          ? 'The balance is one example with synthetic key names; pass the real keys for their balance.'
+          ? 'The balance is one example with synthetic key names. Pass the real keys for their balance.'
           : undefined,
       ];
   const hasZoneSkew = copies !== undefined && copies.zones > 0 && copies.peak_to_mean > REPLICAS_EVEN_MAX;
@@ -103,14 +103,14 @@ function describeHottestKey(workload: Workload, targets: number, unit: string): 
 function describeRingVariation({ algorithm, placement: { ring, nodes } }: Cluster): string | undefined {
   if (algorithm === HAPROXY_CONSISTENT)
     return nodes.some(({ weight }) => weight < HAPROXY_EVEN_WEIGHT)
-      ? `HAProxy gives a server 16 ring points per unit of weight, so scaling all weights up, to ${HAPROXY_EVEN_WEIGHT} or more, evens out the shares; that change moves keys once.`
+      ? `HAProxy gives a server 16 ring points per unit of weight, so scaling all weights up, to ${HAPROXY_EVEN_WEIGHT} or more, evens out the shares. That change moves keys once.`
       : undefined;
   if (ring === undefined || nodes.length < 2 || nodes.some(({ weight }) => weight !== nodes[0]?.weight))
     return undefined;
   const range = typicalCvRange({ nodes: nodes.length, virtualNodes: ring.positions.length / nodes.length });
   const cause = GENERIC_ALGORITHMS.has(algorithm)
-    ? 'These shares come from quorate’s own hashing; with another well-mixed hash or other node ids'
-    : 'The shares depend on the node ids; with others';
+    ? 'These shares come from quorate’s own hashing. With another well-mixed hash or other node ids'
+    : 'The shares depend on the node ids. With others';
   return `${cause}, cv is typically ${range.map((cv) => Number(cv.toPrecision(2))).join(' to ')}.`;
 }
 
@@ -137,7 +137,7 @@ function describeRemainder(
   if (partitions === undefined || partitions % nodes === 0 || replicas > nodes) return undefined;
   const hasIdleConsumers = partitions < nodes && replicas === 1 && isKafka(algorithm);
   return hasIdleConsumers
-    ? `With ${plural(partitions, 'partition')} on ${nodes} nodes, ${plural(nodes - partitions, 'node')} would own none; in a consumer group, ${plural(nodes - partitions, 'consumer')} would be idle.`
+    ? `With ${plural(partitions, 'partition')} on ${nodes} nodes, ${plural(nodes - partitions, 'node')} would own none. In a consumer group, ${plural(nodes - partitions, 'consumer')} would be idle.`
     : describeAssignment(partitions, nodes, replicas);
 }
 

@@ -133,13 +133,13 @@ function planByHash(resolved: HashRequest): { report: PartitionReport; cluster: 
   const lookup = describeFirstLookup(algorithm, lookups);
   // Without a query, the lookup shows only the size or the table of the structure.
   const isLookupAsked = hasQuery || analysis === undefined;
-  const results = [isLookupAsked ? lookup : undefined, ...(analysis?.findings.results ?? [])];
+  const results = placementResults(algorithm, isLookupAsked ? lookup : undefined, analysis?.findings.results);
   const report: PartitionReport = {
     answer: answerOf(
       { results: [keyLimit] },
       topic,
       sizes,
-      { results: placementResults(algorithm, results), conditions: ignoredWeightsNote(algorithm, requestNodes.nodes) },
+      { results, conditions: ignoredWeightsNote(algorithm, requestNodes.nodes) },
       productNotes({ request, algorithm, placement, partitions: settings.partitions, keys, lookups }),
       { ...analysis?.findings, results: [] },
       inputNotes(resolved, lookupCount, analysis === undefined),

@@ -24,7 +24,7 @@ const KAFKA_GO = /^(?:segmentio-)?kafka-go$/;
 const KAFKA_GO_DEFAULT = 'By default, a kafka-go Writer ignores the key and uses round robin.';
 
 const CONFLUENT_JS =
-  'The KafkaJS-compatible API of confluent-kafka-javascript is assumed, which sets partitioner=murmur2_random; its node-rdkafka API uses CRC32 (algorithm librdkafka).';
+  'The KafkaJS-compatible API of confluent-kafka-javascript is assumed, which sets partitioner=murmur2_random. Its node-rdkafka API uses CRC32 (algorithm librdkafka).';
 
 /** Names of clients and partitioners. The first match wins, so an explicit partitioner precedes its client. */
 const CLIENTS: readonly (readonly [name: RegExp, algorithm: string, conditions?: readonly Text[]])[] = [
@@ -80,14 +80,14 @@ export function selectKafkaClient(request: PartitionRequest): Adjustment<Partiti
 /** Names the clients that use `algorithm`, and the partitions that the others choose for `key`. */
 export function describeClients(algorithm: string, key: Uint8Array, partitions: number | undefined): Text {
   const own = `This is the default partitioner of ${DEFAULT_OF[algorithm]}`;
-  if (partitions === undefined) return text`${own}; set ${arg('partitions')} to get the partition.`;
+  if (partitions === undefined) return text`${own}. Set ${arg('partitions')} to get the partition.`;
   // Clients differ on whether an empty key counts as a missing key.
   if (key.length === 0) return `${own}.`;
   const partitionBy = (other: string): string =>
     String(createPlacement(other, [], { partitions }).lookup?.(key).partition);
-  if (algorithm !== JAVA) return `${own}; the Java client chooses partition ${partitionBy(JAVA)} for this key.`;
+  if (algorithm !== JAVA) return `${own}. The Java client chooses partition ${partitionBy(JAVA)} for this key.`;
   return (
-    `${own}; for this key, most clients built on librdkafka (CRC32, unless partitioner=murmur2_random) choose partition ${partitionBy(LIBRDKAFKA)}, ` +
+    `${own}. For this key, most clients built on librdkafka (CRC32, unless partitioner=murmur2_random) choose partition ${partitionBy(LIBRDKAFKA)}, ` +
     `Sarama ${partitionBy(SARAMA)} and older KafkaJS ${partitionBy(KAFKAJS_LEGACY)}.`
   );
 }

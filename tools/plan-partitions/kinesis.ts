@@ -18,7 +18,7 @@ export function applyShardLimit(request: PartitionRequest): Adjustment<Partition
   return {
     change: { limit_per_second: RECORDS_PER_SECOND_MAX },
     conditions: [
-      `A Kinesis shard, and so one partition key, accepts 1,000 records or 1 MB per second: this rate needs at least ${shards}, and more if records exceed 1 KB.`,
+      `A Kinesis shard, and so one partition key, accepts 1,000 records or 1 MB per second. This rate needs at least ${shards}, and more if records exceed 1 KB.`,
     ],
   };
 }

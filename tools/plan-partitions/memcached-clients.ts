@@ -18,7 +18,7 @@ const LIBMEMCACHED: Client = {
   modulo: 'libhashkit',
   ketama: 'libmemcached_consistent',
   weightedKetama: 'ketama_libmemcached_weighted',
-  alternatives: text`for the behavior ketama, set ${arg('algorithm', 'libmemcached_consistent')}, and for ketama_weighted, ${arg('algorithm', 'ketama_libmemcached_weighted')}`,
+  alternatives: text`For the behavior ketama, set ${arg('algorithm', 'libmemcached_consistent')}, and for ketama_weighted, ${arg('algorithm', 'ketama_libmemcached_weighted')}`,
 };
 
 const CLIENTS: Readonly<Record<string, Client>> = {
@@ -28,7 +28,7 @@ const CLIENTS: Readonly<Record<string, Client>> = {
     modulo: 'spymemcached_array_mod',
     ketama: 'spymemcached_ketama_locator',
     weightedKetama: 'spymemcached_ketama_locator',
-    alternatives: text`for KetamaConnectionFactory, set ${arg('algorithm', 'spymemcached_ketama_locator')}`,
+    alternatives: text`For KetamaConnectionFactory, set ${arg('algorithm', 'spymemcached_ketama_locator')}`,
   },
 };
 
@@ -62,5 +62,5 @@ export function selectMemcachedClient(request: PartitionRequest): Adjustment<Par
   if (distribution !== undefined) return select(client.ketama);
   // Only a ring can look up a position.
   if (requestHash(request) !== undefined) return select(client.weightedKetama, 'The client is assumed to use ketama.');
-  return select(client.modulo, text`The default distribution of ${id}, modulo, is assumed; ${client.alternatives}.`);
+  return select(client.modulo, text`The default distribution of ${id}, modulo, is assumed. ${client.alternatives}.`);
 }

@@ -118,7 +118,7 @@ function describeRenumbering(
     keys,
   );
   return [
-    `The movement holds if the server is down or every server has an explicit id; deleting a server line without ids renumbers the later servers and moves ${percent(rounded(fraction))}.`,
+    `The movement holds if the server is down or every server has an explicit id. Deleting a server line without ids renumbers the later servers and moves ${percent(rounded(fraction))}.`,
   ];
 }
 
@@ -134,7 +134,7 @@ function describeUnknownAssignment(
   const kept = new Set(after.map(({ id }) => id));
   const isUneven = isKafka(algorithm) && (partitions * replicas) % nodes.length !== 0;
   return isUneven && nodes.some(({ id }) => !kept.has(id))
-    ? 'Everything on a removed node must move; the nodes hold unequal shares, so the amount depends on the actual assignment, and movement is only an example.'
+    ? 'Everything on a removed node must move. The nodes hold unequal shares, so the amount depends on the actual assignment, and movement is only an example.'
     : undefined;
 }
 
@@ -171,7 +171,7 @@ export function reportMovement(
     results: [
       isMinimum
         ? `An even rebalance reassigns at least ${percent(rounded(ideal))} of the ${replicas > 1 ? 'replicas' : 'keys'}.`
-        : `The change moves ${percent(rounded(fraction))} of the keys; the ideal is ${percent(rounded(ideal))}.`,
+        : `The change moves ${percent(rounded(fraction))} of the keys. The ideal is ${percent(rounded(ideal))}.`,
       ...(seconds
         ? [
             text`Copying takes at least ${formatNumber(Number(seconds.toPrecision(3)))} s at ${bandwidth} MB/s per node (${arg('bandwidth_mb_per_second')}), for ${plural(replicas, 'replica')} of ${dataGb ?? 0} GB.`,

@@ -40,7 +40,7 @@ export function planByKeys(
   return {
     answer: answerOf(
       {
-        results: [describeKeyLimit(load), `${plan.description}; with this plan, ${peak}.`],
+        results: [describeKeyLimit(load), `${plan.description}. With this plan, ${peak}.`],
         conditions: [
           managed &&
             `${managed.title} assigns partitions by itself, so this plan only shows which tenants need several keys.`,
@@ -104,7 +104,7 @@ function describeTenants(partitions: number): PartitionReport {
   const threshold = partitions > 1 ? `${percent(1 / partitions)} of the requests` : 'the fair share of one partition';
   return {
     answer: {
-      outcome: `Hashing by tenant keeps each tenant on one partition, so a tenant with more than ${threshold} causes skew under any placement, unless it is split by a second key.`,
+      outcome: `Hashing by tenant keeps each tenant on one partition. Therefore, a tenant with more than ${threshold} causes skew under any placement, unless it is split by a second key.`,
       conditions: ['A plan requires the tenant sizes.'],
       nextSteps: [
         text`Give the request counts by tenant, e.g. ${arg('keys', { acme: 900, globex: 40 })}, or set ${arg('key_distribution')}.`,

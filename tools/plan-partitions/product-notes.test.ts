@@ -111,5 +111,5 @@ test.each([
   [{ system: 'spymemcached', algorithm: 'ketama' }, 'spymemcached_ketama_locator'],
   [{ system: 'spymemcached', algorithm: 'spymemcached_ketama_locator' }, 'spymemcached_ketama_locator'],
 ])('%j selects the distribution %s', async (client, expected) => {
-  expect((await resultOf({ ...client, nodes: 3, keys: ['k'] })).summary).toContain(`${expected}: key k`);
+  expect((await resultOf({ ...client, nodes: 3, keys: ['k'] })).summary).toContain(`With ${expected}, the key k`);
 });

@@ -43,7 +43,7 @@ export function productNotes(placed: PlacedKeys): Additions {
 
     !hasKeys &&
       isPartitionCountAssumed(placed) &&
-      text`The balance depends on ${arg('partitions')}, which was not given; the fields assume one per node.`,
+      text`The balance depends on ${arg('partitions')}, which was not given. The fields assume one per node.`,
     placed.algorithm === KINESIS &&
       (hasKeys || placement.nodes.length > 0 || placed.partitions !== undefined) &&
       EQUAL_SHARDS,
@@ -111,12 +111,12 @@ function replicaNotes({ request: { replicas, change }, algorithm, placement: { n
   return count < replicas
     ? {
         conditions: [
-          `${counted}; ${plural(count, 'node')} cannot hold ${replicas} replicas: add nodes, or lower the replication factor.`,
+          `${counted}. ${plural(count, 'node')} cannot hold ${replicas} replicas: add nodes, or lower the replication factor.`,
         ],
       }
     : {
         facts: [
-          `${counted}; with ${replicas} replicas on ${count} nodes, the average node stores ${percent(replicas / count)} of the data.`,
+          `${counted}. With ${replicas} replicas on ${count} nodes, the average node stores ${percent(replicas / count)} of the data.`,
         ],
       };
 }
@@ -128,7 +128,7 @@ const KEYLESS = 'Records without a key are not modeled.';
 const ENVOY_HOSTS = 'The result applies only if each node is given as its ip:port.';
 
 const HAPROXY_SERVERS =
-  'Nodes must be in the order of their server lines and all available; keys are hashed as text, which "balance source" does not do.';
+  'Nodes must be in the order of their server lines and all available. Keys are hashed as text, which "balance source" does not do.';
 
 const CACHE_SERVERS = 'All servers are assumed to be available, and a key must include any namespace or prefix.';
 
@@ -166,7 +166,7 @@ const LOOKUP_NOTES: Readonly<Record<string, Text>> = {
   spymemcached_array_mod: ORDERED_CACHE_SERVERS,
   libmemcached_consistent:
     'This is the unweighted ketama of libmemcached: ketama_weighted and other memcached clients choose other servers.',
-  [ELASTICSEARCH]: text`The routing of OpenSearch and of indices created by Elasticsearch 7.0 to 9.3 is assumed; for an older or newer index, set ${arg('routing_shards')} to the shard count.`,
+  [ELASTICSEARCH]: text`The routing of OpenSearch and of indices created by Elasticsearch 7.0 to 9.3 is assumed. For an older or newer index, set ${arg('routing_shards')} to the shard count.`,
 };
 
 function lookupNotes(placed: PlacedKeys): (Text | false | undefined)[] {
@@ -195,9 +195,9 @@ function lookupNotes(placed: PlacedKeys): (Text | false | undefined)[] {
 /** A product hashes the serialized key, so the result depends on its type. */
 function encodingNote(algorithm: string): Text | undefined {
   if (isCassandra(algorithm))
-    return text`The token depends on the column type: an unquoted number is read as int (bigint if it does not fit), a UUID as uuid, and the rest, even a quoted number, as text; for other types, set ${arg('key_encoding')} to utf8 or hex.`;
+    return text`The token depends on the column type. An unquoted number is read as int (bigint if it does not fit), a UUID as uuid, and the rest, even a quoted number, as text. For other types, set ${arg('key_encoding')} to utf8 or hex.`;
   return isKafka(algorithm)
-    ? text`Keys are hashed as text; for a JSON, integer, Avro or other serializer, pass its bytes with ${arg('key_encoding', 'hex')}.`
+    ? text`Keys are hashed as text. For a JSON, integer, Avro or other serializer, pass its bytes with ${arg('key_encoding', 'hex')}.`
     : undefined;
 }
 
@@ -248,9 +248,9 @@ function changeNote({ request: { change }, algorithm, partitions }: PlacedKeys):
   if (algorithm === ELASTICSEARCH)
     return 'The movement assumes a new index, and counts only the keys whose shard number changes.';
   if (algorithm === KINESIS)
-    return 'Only new records move; to keep per-key ordering, read each parent shard to its end before its children.';
+    return 'Only new records move. To keep per-key ordering, read each parent shard to its end before its children.';
   if (!isKafka(algorithm)) return undefined;
   return change.partitions < (partitions ?? 0)
     ? 'Kafka cannot reduce the partition count of a topic: this change needs a new topic.'
-    : 'Only new records go to the new partition of their key; Kafka does not move existing records, so the order of a key can break.';
+    : 'Only new records go to the new partition of their key. Kafka does not move existing records, so the order of a key can break.';
 }

@@ -16,19 +16,19 @@ interface Method {
   readonly hashesClientAddress?: true;
 }
 
-const MAP_BASED = text`HAProxy’s default hash-type, map-based, is assumed; for "hash-type consistent", set ${arg('algorithm', 'haproxy_consistent')}.`;
+const MAP_BASED = text`HAProxy’s default hash-type, map-based, is assumed. For "hash-type consistent", set ${arg('algorithm', 'haproxy_consistent')}.`;
 
 const METHODS: readonly Method[] = [
   {
     pattern: /^nginx$/,
     algorithm: NGINX,
-    condition: text`The upstream is assumed to have "hash KEY consistent"; without "consistent", set ${arg('algorithm', 'nginx_hash')}.`,
+    condition: text`The upstream is assumed to have "hash KEY consistent". Without "consistent", set ${arg('algorithm', 'nginx_hash')}.`,
   },
   {
     pattern: /^(?:nginx-)?ip-hash$/,
     algorithm: 'nginx_hash',
     condition:
-      'nginx’s ip_hash uses only the first three octets of an IPv4 address, so all clients of one /24 network or proxy share a server; "hash $remote_addr consistent" uses the whole address.',
+      'nginx’s ip_hash uses only the first three octets of an IPv4 address, so all clients of one /24 network or proxy share a server. "hash $remote_addr consistent" uses the whole address.',
     hashesClientAddress: true,
   },
   { pattern: /^haproxy(?:-balance)?(?:-(?:uri|hdr|url-param|hash))?$/, algorithm: HAPROXY_MAP, condition: MAP_BASED },

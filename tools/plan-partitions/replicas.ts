@@ -66,7 +66,7 @@ function adviceOn(
   const isMajority = 2 * kept > replicas;
   return [
     zones < replicas &&
-      `One zone holds ${lost} of ${replicas} replicas of some keys; losing it leaves ${kept}, ${isMajority ? 'still' : 'not'} a majority. With ${replicas} zones, each would hold one.`,
+      `One zone holds ${lost} of ${replicas} replicas of some keys. Losing it leaves ${kept}, ${isMajority ? 'still' : 'not'} a majority. With ${replicas} zones, each would hold one.`,
     peak > PEAK_MAX &&
       fullestInSmallZone !== undefined &&
       `${fullestInSmallZone} has ${peak} times its fair share of replicas because its zone has few nodes: make the zones equal in size.`,

@@ -61,7 +61,7 @@ const TOKEN_FUNCTIONS = ['cassandra_murmur3_token', 'cassandra_random_partitione
 /** Requires at least three bytes, so that a short number is still read as a string. */
 const HEX_BYTES = /^(?:[\da-f]{2}){3,}$/i;
 
-const GUESSED_HEX = text`Keys are read as hexadecimal bytes; with ${arg('key_encoding', 'utf8')} they are read as text.`;
+const GUESSED_HEX = text`Keys are read as hexadecimal bytes. With ${arg('key_encoding', 'utf8')} they are read as text.`;
 
 function looksLikeBytes(algorithm: string, keys: readonly Key[]): boolean {
   const areHex = keys.length > 0 && keys.every((key) => typeof key === 'string' && HEX_BYTES.test(key));

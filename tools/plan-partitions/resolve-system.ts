@@ -33,7 +33,7 @@ export function readProductAsSystem({ system, algorithm }: PartitionRequest): Ad
 
 function describeAssumedProduct(system: string, algorithm: string, resolved: string): string {
   if (resolved === REDIS)
-    return `The answer applies only if ${system} uses Redis Cluster; client-side sharding and proxies place keys differently, and a managed service may move slots by itself.`;
+    return `The answer applies only if ${system} uses Redis Cluster. Client-side sharding and proxies place keys differently, and a managed service may move slots by itself.`;
   return resolved === JAVA
     ? `The partitioner of ${system} is not known, so this answer applies only if it matches the Java client: Kafka clients hash keys differently, and some ignore them.`
     : `The answer assumes that ${system} places keys as ${algorithm} does.`;

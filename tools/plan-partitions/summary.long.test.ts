@@ -29,7 +29,7 @@ test.each([
   [{ system: 'mimir', nodes: 300, virtual_nodes: 128 }, 'about 8.82% of the mean'],
   [{ system: 'eventhubs', partitions: 6, key_distribution: { type: 'uniform', cardinality: 6 } }, '2 of 6 partitions'],
   [{ system: 'memcached', nodes: 3, change: { nodes: 4 } }, /No data is copied.*defaults to modulo/],
-  [{ system: 'rdkafka-ruby', hash: 'murmur2', partitions: 12, keys: ['a'] }, /^kafka_murmur2_partition/],
+  [{ system: 'rdkafka-ruby', hash: 'murmur2', partitions: 12, keys: ['a'] }, /^With kafka_murmur2_partition/],
   [{ system: 'qdrant', partitions: 3, nodes: 3, change: { nodes: 4 } }, /^With 3 partitions.* 1 node would own none/],
   [{ system: 'redis', nodes: 3, replicas: 2 }, 'The nodes are masters'],
   [{ system: 'tidb', requests_per_second: 30_000 }, 'Requests count as reads'],

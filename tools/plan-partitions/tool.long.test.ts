@@ -277,7 +277,7 @@ test.each([
 test('a Kafka lookup says that librdkafka has another default partitioner', async () => {
   const { resultOf: lookUp } = toolCaller<{ summary: string }>('plan_partitions');
   const request = { partitions: 12, keys: ['order-7'] };
-  expect((await lookUp({ ...request, algorithm: 'kafka' })).summary).toMatch(/partition 1\..*librdkafka.*partition 2/);
+  expect((await lookUp({ ...request, algorithm: 'kafka' })).summary).toMatch(/partition 1 \(.*librdkafka.*partition 2/);
   expect((await lookUp({ ...request, algorithm: 'librdkafka' })).summary).toContain('Java client chooses partition 1 ');
 });
 

@@ -48,7 +48,7 @@ function sizeTopic(
     answer: {
       outcome: `The ${terms.log} needs at least ${plural(count, terms.unit)}: ${reasons}.`,
       conditions: [comparison, missing && `The limit for ${missing} was not checked.`],
-      details: ['Load is spread evenly over the partitions; a hot key violates this assumption.'],
+      details: ['Load is spread evenly over the partitions. A hot key violates this assumption.'],
       nextSteps: terms.advice,
     },
     lookups: [],

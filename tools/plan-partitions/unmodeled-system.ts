@@ -56,7 +56,7 @@ export function reportUnplaced(
       `With ${plural(partitions, 'partition')}, the average one holds ${rounded(dataGb / partitions)} GB.`,
     virtualNodes !== undefined &&
       after.length > 1 &&
-      `${describeRandomTokens(after.length, virtualNodes)}; that applies to ${name} only if it uses such a ring.`,
+      `${describeRandomTokens(after.length, virtualNodes)}. That applies to ${name} only if it uses such a ring.`,
     workload &&
       partitions !== undefined &&
       system === undefined &&
@@ -65,7 +65,7 @@ export function reportUnplaced(
   ].filter((sentence) => sentence !== false);
   const comparison =
     modulo !== undefined && partitions === undefined
-      ? `; for comparison, hash modulo the node count remaps ${modulo}`
+      ? `. For comparison, hash modulo the node count remaps ${modulo}`
       : '';
   const conditions = [
     system === undefined
@@ -92,7 +92,7 @@ export function reportUnplaced(
   };
 }
 
-const MORE_INPUT = text`For a partition count, set ${arg('requests_per_second')} and ${arg('limit_per_second')}; for hot keys, add ${arg('partitions')} and a key sample.`;
+const MORE_INPUT = text`For a partition count, set ${arg('requests_per_second')} and ${arg('limit_per_second')}. For hot keys, add ${arg('partitions')} and a key sample.`;
 
 function describeHottest(hottest: { readonly share: number } | undefined, load: RequestLoad): string | false {
   return (
@@ -111,7 +111,7 @@ function describeRepartitioning(
   if (before === undefined || after === undefined || before === after || system !== undefined) return [];
   const larger = Math.max(before, after);
   return [
-    `For an even spread, at least ${percent(Math.abs(after - before) / larger)} of the keys change partition; with hash modulo the partition count, ${percent(remappedByModulo(before, after))} do.`,
+    `For an even spread, at least ${percent(Math.abs(after - before) / larger)} of the keys change partition. With hash modulo the partition count, ${percent(remappedByModulo(before, after))} do.`,
     `Check whether ${name} can change the count, and whether it moves existing data.`,
   ];
 }

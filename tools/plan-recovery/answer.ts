@@ -28,11 +28,11 @@ export function runbookAnswer(request: PlanRequest, plan: RecoveryPlan, unknownS
       describeScope(plan),
       assumedLost.length === 0
         ? ''
-        : text`${formatList(assumedLost)} ${assumedLost.length === 1 ? 'is' : 'are'} assumed to be lost; otherwise set ${arg('topology.affected')}.`,
+        : text`${formatList(assumedLost)} ${assumedLost.length === 1 ? 'is' : 'are'} assumed to be lost. Otherwise set ${arg('topology.affected')}.`,
       describeRisks(plan),
       unknownStates.length === 0
         ? ''
-        : text`No effect: ${formatList(unknownStates)}; name lost nodes in ${arg('topology.affected')} and the leader in ${arg('topology.leader')}.`,
+        : text`No effect: ${formatList(unknownStates)}. Name lost nodes in ${arg('topology.affected')} and the leader in ${arg('topology.leader')}.`,
       isNewerThanKnown
         ? `The procedure is assumed to be unchanged since ${system.title} ${system.versions.at(-1)}, the newest release checked.`
         : '',
@@ -51,13 +51,13 @@ export function withAssumedScenario({ answer, steps }: AnsweredRecoveryReport, s
   }
   return {
     ...answer,
-    outcome: text`If ${SCENARIO_CONDITIONS[scenario]} (assumed scenario: ${scenario}): ${answer.outcome}`,
+    outcome: text`These steps apply only if ${SCENARIO_CONDITIONS[scenario]} (assumed scenario: ${scenario}). ${answer.outcome}`,
   };
 }
 
 export function describeExecution({ execution }: RecoveryPlan): string {
   return execution === undefined
-    ? 'This runbook was not executed on real servers; read each command before you run it.'
+    ? 'This runbook was not executed on real servers. Read each command before you run it.'
     : `This runbook was executed on ${execution.servers}.`;
 }
 
@@ -67,7 +67,7 @@ function describeScope({ steps, cluster, needsVersion, deployed: { deployment, i
   const versions = needsVersion ? ', and some apply only to the versions in their labels' : '';
   const open = Object.entries({ deployment: isGuessed, topology: cluster.isExample, version: needsVersion });
   const missing = open.flatMap(([name, isOpen]) => (isOpen ? [arg(name)] : []));
-  const advice = missing.length === 0 ? '' : text`; set ${listText(missing)} to match your cluster`;
+  const advice = missing.length === 0 ? '' : text`. Set ${listText(missing)} to match your cluster`;
   return text`${subject} for ${deployment.title}${nodes}${versions}${advice}.`;
 }
 
@@ -76,7 +76,7 @@ function describeRisks(plan: RecoveryPlan): string {
   if (numbers.length === 0) return plan.execution === undefined ? describeExecution(plan) : '';
   const [steps, them] = numbers.length === 1 ? ['Step', 'it'] : ['Steps', 'them'];
   const untested =
-    plan.execution === undefined ? '; this runbook was not executed on real servers, so read each command first' : '';
+    plan.execution === undefined ? '. This runbook was not executed on real servers, so read each command first' : '';
   return `${steps} ${formatList(numbers)} can lose data, so decide before running ${them}${untested}.`;
 }
 

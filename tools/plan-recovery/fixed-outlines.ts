@@ -19,7 +19,7 @@ export function noHealthyCopyReport(request: PlanRequest): AnsweredRecoveryRepor
   const choice = isSplit
     ? 'Choose the side to keep (the one with a quorum, or else the one with the writes that matter)'
     : 'Find out if any node still has intact data';
-  const remedy = text`${choice}, then call ${call('plan_recovery')} with a kept node as ${arg('topology.leader')}, and only the nodes to rebuild in ${arg('topology.affected')}.`;
+  const remedy = text`${choice}. Then call ${call('plan_recovery')} with a kept node as ${arg('topology.leader')}, and only the nodes to rebuild in ${arg('topology.affected')}.`;
   const restore = isSplit ? [] : ['If no copy is intact, restore a backup into a new cluster.'];
   return reportOf(request, {
     refusal: {

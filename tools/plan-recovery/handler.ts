@@ -150,11 +150,11 @@ function assumedPreconditions({ deployed, needsLeaderName, cluster, templates }:
   return [
     ...(isGuessed
       ? [
-          `${system.title} runs under ${name}. If it is ${formatList(others, 'or')}, set deployment; these commands would be wrong.`,
+          `${system.title} runs under ${name}. If it is ${formatList(others, 'or')}, set deployment. These commands would be wrong.`,
         ]
       : []),
     ...(needsLeaderName && deployment.runsAt !== 'kubectl'
-      ? [`${survivor?.name} is the most up-to-date surviving node; otherwise set topology.leader.`]
+      ? [`${survivor?.name} is the most up-to-date surviving node. Otherwise set topology.leader.`]
       : []),
     ...deployment.preconditions,
     ...(templates.some(({ purpose }) => purpose === 'lossless-recovery') && deployment.runsAt === undefined

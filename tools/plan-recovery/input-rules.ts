@@ -178,14 +178,14 @@ function matchScenarioToTopology(request: RecoveryRequest): Adjusted {
     return {
       change: { scenario: 'quorum-lost' },
       conditions: [
-        text`Only ${count}, so the runbook is for a lost quorum; if they still accept writes, do not follow it, and list only the voting members in ${arg('topology')}.`,
+        text`Only ${count}, so the runbook is for a lost quorum. If they still accept writes, do not follow it, and list only the voting members in ${arg('topology')}.`,
       ],
     };
   if (scenario !== 'quorum-lost' || !hasQuorum) return undefined;
   return {
     change: { scenario: 'member-lost' },
     conditions: [
-      text`${count}, which is a quorum, so the runbook is for a lost member; if they have no leader, first check the network and whether the membership lists more nodes than ${arg('topology')} does.`,
+      text`${count}, which is a quorum, so the runbook is for a lost member. If they have no leader, first check the network and whether the membership lists more nodes than ${arg('topology')} does.`,
     ],
   };
 }
@@ -195,7 +195,7 @@ function keepBackupSteps({ scenario }: RecoveryRequest): Adjusted {
   return {
     change: {},
     conditions: [
-      text`No runbook skips the backup, which is the only way to undo its destructive steps; if there is no space, set ${arg('topology.settings.backup_dir')} to another disk.`,
+      text`No runbook skips the backup, which is the only way to undo its destructive steps. If there is no space, set ${arg('topology.settings.backup_dir')} to another disk.`,
     ],
   };
 }
@@ -249,7 +249,7 @@ function omitUnusedSettings({ system, deployment, topology }: RecoveryRequest): 
   const valid = Object.keys(settings);
   const isLocation = (name: string): boolean => LOCATION.test(name) || isMisspelling(name, valid);
   const warning = omitted.names.some((name) => !known.includes(name) && isLocation(name))
-    ? `; its commands use default or detected values unless you set ${formatList(valid, 'or')}`
+    ? `. Its commands use default or detected values unless you set ${formatList(valid, 'or')}`
     : '';
   return {
     change: { topology: omitted.topology },

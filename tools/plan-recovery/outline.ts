@@ -51,7 +51,7 @@ function reasonToDecline(request: PlanRequest): Refusal | undefined {
         };
   if (path === 'system' || path === 'deployment')
     return otherDeployment(
-      text`; commands exist for ${arg('deployment')} ${formatList(Object.keys(product.deployments), 'or')}`,
+      text`. Commands exist for ${arg('deployment')} ${formatList(Object.keys(product.deployments), 'or')}`,
     );
   if (path === 'version' && /\d/.test(version ?? ''))
     return {

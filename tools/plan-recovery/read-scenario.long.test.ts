@@ -107,7 +107,7 @@ test.each<[object, object]>([
 test('the summary states an assumed scenario with its condition, and an assumed deployment', async () => {
   const { summary } = await resultOf({ system: 'mongodb', scenario: 'a secondary lags' });
   expect(summary).toMatch(
-    /^If a running node is slow or lags \(assumed scenario: node-slow\).*for systemd.*set deployment/,
+    /^These steps apply only if a running node is slow or lags \(assumed scenario: node-slow\).*for systemd.*Set deployment/,
   );
 });
 

@@ -85,15 +85,15 @@ function refusalOf(candidates: readonly Scenario[]): Refusal {
   if (candidates.length === 1)
     return {
       reason: `the description suggests ${first}, whose runbook can lose data`,
-      remedy: text`If ${SCENARIO_CONDITIONS[first]}, set ${arg('scenario', first)} for the commands; otherwise choose from the outline.`,
+      remedy: text`If ${SCENARIO_CONDITIONS[first]}, set ${arg('scenario', first)} for the commands. Otherwise choose from the outline.`,
     };
   const choices =
     candidates.length > SUMMARIZED_CANDIDATES_MAX
       ? 'a name from the outline, which lists the candidates first'
-      : candidates.map((scenario) => `${scenario} if ${SCENARIO_CONDITIONS[scenario]}`).join('; or to ');
+      : candidates.map((scenario) => `${scenario} if ${SCENARIO_CONDITIONS[scenario]}`).join('. Set it to ');
   return {
     reason: 'the description suggests several runbooks, and the wrong one can lose data',
-    remedy: text`Set ${arg('scenario')} to ${choices}; if none applies, no runbook covers this problem.`,
+    remedy: text`Set ${arg('scenario')} to ${choices}. If none applies, no runbook covers this problem.`,
   };
 }
 

@@ -76,10 +76,10 @@ export function hasSingleNodeRunbook(system: string, scenario: Scenario): boolea
 }
 
 const COMMON_PRECONDITIONS: RunbookScope['preconditions'] = {
-  'quorum-lost': 'The lost nodes are down; if they run, use scenario partition or addresses-changed.',
-  'all-down': 'A node has intact data; otherwise restore a backup.',
-  'split-brain': 'Both sides have accepted writes; otherwise use scenario partition, which needs no rebuild.',
-  'leader-corrupted': 'Another node has an undamaged copy; otherwise run no step, and restore a backup.',
+  'quorum-lost': 'The lost nodes are down. If they run, use scenario partition or addresses-changed.',
+  'all-down': 'A node has intact data. Otherwise restore a backup.',
+  'split-brain': 'Both sides have accepted writes. Otherwise use scenario partition, which needs no rebuild.',
+  'leader-corrupted': 'Another node has an undamaged copy. Otherwise run no step, and restore a backup.',
   'replica-diverged': 'Another node has a healthy copy, and the replica does not merely lag (scenario node-slow).',
 };
 

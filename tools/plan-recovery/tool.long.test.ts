@@ -53,7 +53,7 @@ test('treats quorum loss without a survivor as all-down', async () => {
 
 test('asks for a missing version and labels version-specific steps', async () => {
   const { summary, steps, next_steps: next } = await resultOf({ system: 'tikv', scenario: 'quorum_loss' });
-  expect(summary).toMatch(/only to the versions in their labels; set topology and version/);
+  expect(summary).toMatch(/only to the versions in their labels\. Set topology and version/);
   expect(new Set(steps.map(({ versions }) => versions))).toEqual(new Set([undefined, '< 6.1', '>= 6.1']));
   expect(next.join()).toContain('5.4, 6.1, 6.5');
 });

@@ -30,7 +30,7 @@ export function unusedArgumentNotes(request: PlanRequest, plan: RecoveryPlan): A
   return {
     conditions: [
       isLeaderLost
-        ? text`${arg('topology.leader')} had no effect: ${topology.leader} is affected; name the most up-to-date healthy node.`
+        ? text`${arg('topology.leader')} had no effect: ${topology.leader} is affected. Name the most up-to-date healthy node.`
         : '',
     ],
     ignored:

@@ -7,7 +7,7 @@ import { outboxCondition } from '../../src/engines/transactions/outbox-steps.ts'
 import { isAtomicCommit, isSaga, type PatternName, titleOf } from '../../src/engines/transactions/pattern.ts';
 import { isUntyped, type Step } from '../../src/engines/transactions/step.ts';
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
-import { formatList, formatNumber, plural } from '../../src/kernel/format.ts';
+import { capitalize, formatList, formatNumber, plural } from '../../src/kernel/format.ts';
 import { type Analysis, runsOf, unknownToPrepare } from './analysis.ts';
 import { assumedFieldNotes } from './assumed-fields.ts';
 import { caveatsOf, impossiblePatternCaveats, providerCaveats, startsWithSend, unverifiedDatabase } from './caveats.ts';
@@ -30,7 +30,7 @@ const SEPARATE_SYSTEMS =
   'This assumes a separate system for each step: steps that use one database belong in one local transaction, so set participant on each step to correct this.';
 
 const EVENTUAL_ATOMICITY =
-  'With compensations, atomicity is eventual and gives no isolation; an atomic commit (requirement: isolation) needs participants that can prepare.';
+  'With compensations, atomicity is eventual and gives no isolation. An atomic commit (requirement: isolation) needs participants that can prepare.';
 
 export function answerOf(analysis: Analysis): Answer {
   const { choice, lint, unread, situation, isOpen } = analysis;
@@ -103,7 +103,7 @@ function isSeparationAssumed({ isUnassigned, requestedPattern, choice, situation
 }
 
 const TCC_CONDITION =
-  'It is possible only if every participant offers reserve, confirm and cancel operations; otherwise give up isolation, and use a saga or an outbox.';
+  'It is possible only if every participant offers reserve, confirm and cancel operations. Otherwise give up isolation, and use a saga or an outbox.';
 
 function describeFit(analysis: Analysis): string[] {
   const { pattern, objections } = analysis.choice.chosen;
@@ -115,24 +115,24 @@ function describeFit(analysis: Analysis): string[] {
   if (objections.length > 0)
     return analysis.requestedPattern === undefined
       ? [
-          `No pattern meets all requirements; ${title} comes closest: ${objections.join('; ')}.`,
+          `No pattern meets all requirements. ${title} comes closest: ${objections.join('. Also, ')}.`,
           ...(pattern === 'tcc' ? [TCC_CONDITION] : []),
         ]
-      : [`${title} does not meet all requirements: ${objections.join('; ')}.`];
+      : [`${title} does not meet all requirements: ${objections.join('. Also, ')}.`];
   const [only, ...others] = analysis.situation.participants;
   if (pattern === 'local' && only !== undefined && others.length === 0) {
     if (lacksTransactions(only))
       return [`A single call to ${only.name} needs no commit protocol, but no transaction of yours can roll it back.`];
     if (analysis.situation.steps.length === 1 && !isKnownDatabase(only))
-      return [`A single step needs no commit protocol; it is atomic only if ${only.name} makes it so.`];
+      return [`A single step needs no commit protocol. It is atomic only if ${only.name} makes it so.`];
   }
   const errors = analysis.lint.filter(({ severity }) => severity === 'error').length;
-  const defects = errors === 0 || lacksOperations(analysis) ? '' : `; the lint found ${plural(errors, 'error')}`;
+  const defects = errors === 0 || lacksOperations(analysis) ? '' : `. The lint found ${plural(errors, 'error')}`;
   return [
     `${title} ${describeMet(analysis, pattern)}${conditionOf(analysis)}${defects}.`,
     ...(unknownToPrepare(analysis).length === 0
       ? []
-      : ['Check this, and set xa to true or false; without XA, use a saga or an outbox, without isolation.']),
+      : ['Check this, and set xa to true or false. Without XA, use a saga or an outbox, without isolation.']),
   ];
 }
 
@@ -176,7 +176,7 @@ function describeChecks(analysis: Analysis): Additions {
             'The input names none, so lint and crash_matrix treat them as missing.',
           ]
         : [
-            `A compensation is needed for ${errors.find(isMissingOperation)?.step}, except for steps that only read; a step that cannot be undone must follow every step that can be rejected.`,
+            `A compensation is needed for ${errors.find(isMissingOperation)?.step}, except for steps that only read. A step that cannot be undone must follow every step that can be rejected.`,
             'The input names no compensation, so lint and crash_matrix treat them as missing.',
           ];
     return { conditions: [...needed, ...firstError(errors.filter((error) => !isMissingOperation(error)))] };
@@ -188,7 +188,7 @@ function describeChecks(analysis: Analysis): Additions {
   const runs = hasRuns ? runsOf(matrix) : undefined;
   const checked =
     errors.length === 0
-      ? `The lint found no errors${runs === undefined ? '' : `; ${runs}`}.`
+      ? `The lint found no errors${runs === undefined ? '' : `. ${capitalize(runs)}`}.`
       : runs && `In the simulation, ${runs}.`;
   const endsInconsistent = matrix.some(({ fault, outcome }) => fault !== 'reordering' && outcome === 'inconsistent');
   // A lint error already explains the inconsistent runs.
@@ -211,7 +211,7 @@ function conditionOf(analysis: Analysis): string {
     return ', if one transaction of your own database writes an outbox row for every step';
   if (holder !== undefined && pattern === 'outbox') return `, but ${outboxCondition(holder)}, which is not known`;
   if (holder !== undefined && pattern === 'local')
-    return `, but only if ${holder} can commit these steps as one transaction; otherwise use a saga`;
+    return `, but only if ${holder} can commit these steps as one transaction. Otherwise use a saga`;
   if (pattern === 'local' && situation.steps.length > 1)
     return `, provided that every step uses the same database instance (${situation.participants[0]?.name})`;
   const unverified = formatList(unknownToPrepare(analysis));
@@ -231,7 +231,7 @@ function describeMet({ situation: { requirements }, isIsolationAssumed }: Analys
     isolation !== 'none' &&
       (pattern === 'outbox'
         ? 'all steps or none take effect (the later ones after a delay, without isolation)'
-        : `${isolation} isolation${isolationCondition(pattern)}${isIsolationAssumed ? ' (assumed; set isolation to none if it is not needed)' : ''}`),
+        : `${isolation} isolation${isolationCondition(pattern)}${isIsolationAssumed ? ' (assumed: set isolation to none if it is not needed)' : ''}`),
     requirements.isNonBlocking && 'no blocking',
     requirements.hasPartitions && 'partitions (steps on the other side wait or fail until the partition heals)',
     requirements.isLong && 'long duration',

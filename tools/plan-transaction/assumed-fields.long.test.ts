@@ -16,8 +16,8 @@ test.each([
     const guessed = await resultOf({ steps: [SAVE, { name, participant: 'crm' }], requirements });
     const specified = await resultOf({ steps: [SAVE, { name, participant: 'crm', [field]: value }], requirements });
     expect([guessed.pattern, specified.pattern]).toEqual(patterns);
-    expect(guessed.summary).toMatch(new RegExp(`\\(${field}\\)|Set ${field} `));
-    expect(specified.summary).not.toContain(`(${field})`);
+    expect(guessed.summary).toMatch(new RegExp(`step field ${field}\\)|Set ${field} `));
+    expect(specified.summary).not.toContain(`step field ${field})`);
   },
 );
 
@@ -28,7 +28,7 @@ test.each([
   const steps = [SAVE, { name: 'publish article', participant: 'redis', ...fields }];
   const { unmet, summary } = await resultOf({ steps, requirements: { isolation: true } });
   expect(unmet).toHaveLength(count);
-  expect(summary.includes('(is_message)')).toBe(count === 0);
+  expect(summary.includes('step field is_message')).toBe(count === 0);
 });
 
 test.each([
@@ -49,7 +49,9 @@ test.each([
 
 test('a step that mentions a participant is assigned to it, and the summary states the assignment', async () => {
   const { summary } = await resultOf({ steps: ['save', 'call keycloak'], participants: ['keycloak', 'postgres'] });
-  expect(summary).toContain('save runs on postgres and call keycloak runs on keycloak (participant)');
+  expect(summary).toContain(
+    '"save" runs on postgres and "call keycloak" runs on keycloak (override: step field participant)',
+  );
 });
 
 test.each([
@@ -152,7 +154,7 @@ test.each([
 
 test('an undecided result names the steps that are assumed never to be rejected', async () => {
   const { summary } = await resultOf({ steps: [SAVE, 'provision', 'notify bank'] });
-  expect(summary).toContain('notify bank cannot be rejected (type)');
+  expect(summary).toContain('"notify bank" cannot be rejected (override: step field type)');
 });
 
 test.each(['no lost events', 'data consistency'])('the requirement "%s" leaves an ordinary saga', async (phrase) => {

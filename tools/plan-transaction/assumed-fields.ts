@@ -12,8 +12,10 @@ export function assumedFieldNotes(
   isRejectionOpen: boolean,
 ): string[] {
   const { steps, requirements } = situation;
-  const note = (affected: readonly Step[], describe: (names: string) => string): string[] =>
-    affected.length === 0 ? [] : [describe(formatList(affected.map(({ name }) => name)))];
+  const note = (affected: readonly Step[], field: string, describe: (names: string) => string): string[] =>
+    affected.length === 0
+      ? []
+      : [`Assumed: ${describe(formatList(affected.map(({ name }) => `"${name}"`)))} (override: step field ${field}).`];
   const assigned = pattern === 'local' ? [] : steps.filter(({ assumed }) => assumed?.participant === true);
   const usesKinds = pattern === 'outbox' || isSaga(pattern);
   // A rejection of the first step leaves nothing to undo, so its type matters only if it is retriable in a saga.
@@ -22,33 +24,36 @@ export function assumedFieldNotes(
   );
   const isIsolationWaived = pattern === 'outbox' && requirements.isolation !== 'none';
   const usesEffects = isIsolationWaived || requirements.isExactlyOnce || (pattern !== 'outbox' && !isRejectionOpen);
-  const notes = [
-    ...note(
-      assigned,
-      () => `${formatList(assigned.map((step) => `${step.name} runs on ${step.participant}`))} (participant)`,
+  return [
+    ...note(assigned, 'participant', () =>
+      formatList(assigned.map((step) => `"${step.name}" runs on ${step.participant}`)),
     ),
     ...note(
       untyped.filter(({ kind }) => kind === 'retriable'),
-      (names) => `${names} cannot be rejected (type)`,
+      'type',
+      (names) => `${names} cannot be rejected`,
     ),
     ...note(
       untyped.filter(({ kind }) => kind !== 'retriable' && !isRejectionOpen),
-      (names) => `${names} can be rejected (type)`,
+      'type',
+      (names) => `${names} can be rejected`,
     ),
     ...note(
       steps.filter(({ assumed }) => usesEffects && assumed?.externalEffect === true),
-      (names) => `the effect of ${names} is external and irreversible (external_effect)`,
+      'external_effect',
+      (names) => `the effect of ${names} is external and irreversible`,
     ),
     ...note(
       steps.slice(1).filter(({ assumed }) => isIsolationWaived && assumed?.message === true),
-      (names) => `the only effect of ${names} is a message (is_message)`,
+      'is_message',
+      (names) => `the only effect of ${names} is a message`,
     ),
     ...note(
       steps.slice(0, 1).filter((step) => usesKinds && mayBeReceive(step)),
-      (names) => `${names} sends a message, and does not receive one (delivery)`,
+      'delivery',
+      (names) => `${names} sends a message, and does not receive one`,
     ),
   ];
-  return notes.length === 0 ? [] : [`Assumed, with the step field that overrides it: ${notes.join('; ')}.`];
 }
 
 /** A step counts as a message because it runs on a broker, but consumers run there too. */

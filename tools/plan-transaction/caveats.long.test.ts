@@ -64,7 +64,7 @@ test.each([
   [{ pattern: '2pc', participants: ['yugabytedb (postgres)', 'oracle'] }, 'which is not known'],
   [{ pattern: '2pc', participants: [{ name: 'kafka', xa: true }, 'oracle'] }, 'relies on xa=true for kafka'],
   [{ participants: ['postgres', 'mysql'], requirements: ['serializable'] }, 'isolation if reads take locks'],
-  [{ pattern: '2pc', participants: ['mongodb a', 'mongodb b'] }, 'within one deployment'],
+  [{ pattern: '2pc', participants: ['mongodb a', 'mongodb b'] }, 'Within one deployment'],
   [{ pattern: 'outbox', steps: ['a', 'b'] }, 'fits unless b can be rejected'],
   [{ pattern: 'outbox', steps: ['publish a', 'publish b'] }, 'an outbox row for every step'],
   [{ pattern: 'saga', steps: ['a', 'b'] }, 'The input names no compensation'],

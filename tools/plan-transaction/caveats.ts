@@ -17,7 +17,7 @@ const PATTERN_CAVEATS: Partial<Record<PatternName, string | readonly string[]>> 
   '2pc':
     'The runs assume drivers that support two-phase commit, a coordinator with a durable log and recovery, and no participant that decides by itself (a heuristic outcome).',
   outbox: [
-    'Delivery is at least once, so receivers must deduplicate; parallel relays can reorder messages.',
+    'Delivery is at least once, so receivers must deduplicate. Parallel relays can reorder messages.',
     'IDs are assigned before commit, so a polling relay that tracks only the last ID skips rows that commit late: mark each row as sent.',
   ],
   saga: [
@@ -26,7 +26,7 @@ const PATTERN_CAVEATS: Partial<Record<PatternName, string | readonly string[]>> 
   ],
   choreographed_saga:
     'This plan assumes that each service publishes through an outbox, deduplicates events, and retries a failed compensation.',
-  tcc: 'This plan retries each confirm and cancel until it succeeds, and never cancels after a failed confirm; a framework may limit the retries.',
+  tcc: 'This plan retries each confirm and cancel until it succeeds, and never cancels after a failed confirm. A framework may limit the retries.',
   paxos_commit:
     'The runs use a single coordinator: in the runs that blocked, Paxos Commit blocks only if a majority of its acceptors is down.',
 };
@@ -45,7 +45,7 @@ export function caveatsOf(pattern: PatternName, situation: Situation): string[] 
       `Record the saga in your own database before calling ${first.name}, and make that call idempotent: otherwise a crash after it leaves an effect without a record.`,
     hasPivotWrite &&
       unverifiedDatabase(situation) !== undefined &&
-      'A call to an external API cannot commit with an outbox row: in that case, first record the intent in your own database, then call the API with an idempotency key.',
+      'A call to an external API cannot commit with an outbox row. In that case, first record the intent in your own database, then call the API with an idempotency key.',
     pattern === 'local' &&
       unverifiedDatabase(situation) === undefined &&
       'A step that calls another system is not rolled back, and needs its own participant.',
@@ -96,7 +96,7 @@ export function impossiblePatternCaveats(pattern: PatternName, situation: Situat
     others.every((each) => transactionLimitOf(each) === limit)
   )
     return [
-      'This concerns an external coordinator; within one deployment, the product’s own mechanism may be enough.',
+      'This concerns an external coordinator. Within one deployment, the product’s own mechanism may be enough.',
       limit,
     ];
   const unable = participants.filter(({ canPrepare }) => isAtomicCommit(pattern) && canPrepare === false);
@@ -135,7 +135,7 @@ function timeoutCaveats(pattern: PatternName, { steps, participants }: Situation
   const pivot = isTcc ? undefined : steps.find(({ kind }) => kind === 'pivot');
   return [
     undoable.some((step) => step.hasFence === undefined && (!isTcc || isFenced(step))) &&
-      `The runs assume a fence, without which a timed-out ${action} can commit after its ${undo} and stay in effect: the ${undo} must record the transaction ID even if it finds nothing to undo, and the ${action} must check that record in its own transaction.`,
+      `The runs assume a fence, without which a timed-out ${action} can commit after its ${undo} and stay in effect. The ${undo} must record the transaction ID even if it finds nothing to undo, and the ${action} must check that record in its own transaction.`,
     nonTransactional.length > 0 &&
       `A fence table in another database does not cover writes to ${formatList(nonTransactional)}: a failed ${action} can leave them in place, so its ${undo} must check there even if the fence has no record.`,
     pivot !== undefined &&

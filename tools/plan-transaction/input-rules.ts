@@ -43,7 +43,7 @@ function noteUnitlessDurations({ steps, requirements }: TransactionRequest): Adj
   ];
   if (given.length === 0) return undefined;
   const subject = `${formatList(given)} ${given.length === 1 ? 'is' : 'are'}`;
-  return { change: {}, conditions: [`Assumed: ${subject} in milliseconds; for seconds, add the unit, as in "30s".`] };
+  return { change: {}, conditions: [`Assumed: ${subject} in milliseconds. For seconds, add the unit, as in "30s".`] };
 }
 
 /** The situation, and the given steps with explicit participants, if the steps may be rearranged for an outbox. */
@@ -115,7 +115,7 @@ function omitTransactionBoundaries({ steps, participants }: TransactionRequest):
   return {
     change: { steps: steps.filter((step) => !boundaries.includes(nameOf(step))) },
     conditions: [
-      `The plan has no separate step for ${formatList(boundaries)}; a database transaction does not cover calls to other systems.`,
+      `The plan has no separate step for ${formatList(boundaries)}. A database transaction does not cover calls to other systems.`,
     ],
   };
 }
@@ -142,7 +142,7 @@ function omitUnknownPattern({ pattern }: TransactionRequest): Adjusted {
     return undefined;
   return {
     change: { pattern: undefined },
-    conditions: [`The pattern ${pattern} is not modeled and was not checked; this answer describes another one.`],
+    conditions: [`The pattern ${pattern} is not modeled and was not checked. This answer describes another one.`],
   };
 }
 

@@ -42,7 +42,7 @@ export function openChoiceLint(lint: readonly Finding[]): Finding[] {
 const REJECTED = 'can be rejected (a permanent failure, not an outage)';
 const SAGA = 'use an orchestrated saga, with a compensation for each earlier step.';
 const SAGA_ORDER =
-  'A step that cannot be undone must follow every step that can be rejected; once it may have run, retry or reconcile instead of compensating.';
+  'A step that cannot be undone must follow every step that can be rejected. Once it may have run, retry or reconcile instead of compensating.';
 
 export function describeOpenChoice(situation: Situation): string[] {
   const { steps, participants } = situation;
@@ -56,7 +56,7 @@ export function describeOpenChoice(situation: Situation): string[] {
     return [
       `If ${step.name} calls another system, your database transaction cannot roll it back.`,
       'A call that only follows from the change (a cache or index update, a message, a file deletion) belongs after the commit, through an outbox.',
-      'For any other call, first commit the intent (a pending state or an outbox row), then make the call and record the result; a background job retries or cleans up unfinished intents.',
+      'For any other call, first commit the intent (a pending state or an outbox row), then make the call and record the result. A background job retries or cleans up unfinished intents.',
       'A crash can repeat the call: make it idempotent, or query its outcome before a retry.',
       ...(rejectable === '' ? [] : [`If ${rejectable} ${REJECTED}, ${SAGA}`, SAGA_ORDER]),
       TYPE_NOT_STATED.fix,

@@ -15,12 +15,12 @@ export function patternCondition(analysis: Analysis): string | undefined {
   const rejectable = rejectableNames(analysis.situation.steps);
   if (analysis.isOpen)
     return rejectable === ''
-      ? 'Undecided: the saga only retries; an outbox row committed before the first step does the same.'
-      : `Undecided: a saga is needed only if ${rejectable} can be rejected; otherwise retries from an outbox are enough.`;
+      ? 'Undecided: the saga only retries. An outbox row committed before the first step does the same.'
+      : `Undecided: a saga is needed only if ${rejectable} can be rejected. Otherwise retries from an outbox are enough.`;
   if (isOutboxConditional(analysis, chosen))
     return `Undecided: a saga is needed instead if ${rejectable} can be rejected.`;
   return analysis.isIsolationAssumed && isAtomicCommit(chosen.pattern)
-    ? 'Undecided: an atomic commit applies only if one transaction manager reaches every participant; otherwise use an outbox or a saga.'
+    ? 'Undecided: an atomic commit applies only if one transaction manager reaches every participant. Otherwise use an outbox or a saga.'
     : undefined;
 }
 

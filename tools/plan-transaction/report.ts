@@ -83,11 +83,11 @@ export function assumptionsOf(analysis: Analysis): string[] {
       hasRuns &&
       steps.some(({ isIdempotent }) => isIdempotent === undefined) &&
       'The runs assume that steps are idempotent unless specified otherwise.',
-    hasRuns && 'Each run has one fault; combinations may behave differently.',
+    hasRuns && 'Each run has one fault. Combinations may behave differently.',
     modelNote !== undefined && modelNote,
     isCommit &&
       participants.length > COMMIT_PARTICIPANTS_MAX &&
-      `The runs include the first ${COMMIT_PARTICIPANTS_MAX} of ${participants.length} participants; the rest behave the same way.`,
+      `The runs include the first ${COMMIT_PARTICIPANTS_MAX} of ${participants.length} participants. The rest behave the same way.`,
     unread.length > 0 && `Not recognized, so ignored: ${unread.join(', ')}.`,
   ].filter((sentence) => sentence !== false);
 }

@@ -94,7 +94,7 @@ function acknowledgementAdvice(delivery: readonly Item[], work: readonly Item[],
   return clusters.length > 1
     ? [
         `A Kafka transaction cannot span clusters: it can include the input offsets (sendOffsetsToTransaction) only if ${formatList(clusters)} are one cluster.`,
-        `Across clusters, a crash can duplicate the output; acknowledge ${afterWork}`,
+        `Across clusters, a crash can duplicate the output. Acknowledge ${afterWork}`,
       ]
     : [
         'If the steps write only to the Kafka cluster that they read from, commit the offsets in the same Kafka transaction (sendOffsetsToTransaction), which cannot span clusters.',

@@ -43,5 +43,5 @@ function unusedStepFields(steps: readonly Step[], { pattern, activities }: Trans
     const names = steps.filter(isUnused).map(({ name }) => name);
     return names.length === 0 ? [] : [`${field} of ${formatList(names)}`];
   });
-  return unused.length === 0 ? [] : [`No effect on the plan (${titleOf(pattern)}): ${unused.join('; ')}.`];
+  return unused.map((fields) => `No effect on the plan (${titleOf(pattern)}): ${fields}.`);
 }

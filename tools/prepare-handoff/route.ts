@@ -24,7 +24,7 @@ export function route({ to, reason, agents, visited }: HandoffRequest): { readon
   if (chosen !== undefined)
     return {
       to: chosen,
-      conditions: [text`The reason selected this recipient; the argument ${arg('to')} overrides it.`],
+      conditions: [text`The reason selected this recipient. The argument ${arg('to')} overrides it.`],
     };
   const candidates = (agents.length > 0 ? reachable : fitting.filter(isNew)).map((name) =>
     EXPERTISE.has(name) ? text`${arg('to', name)} (${EXPERTISE.get(name) ?? ''})` : arg('to', name),

@@ -41,7 +41,7 @@ async function readAll(part: string, limit: number): Promise<unknown[]> {
 
 test('lists the parts if no part is given', async () => {
   expect(await resultOf({})).toMatchObject({
-    summary: 'The run has 4 parts; the run was created by analyze_quorum.',
+    summary: 'The run has 4 parts. The run was created by analyze_quorum.',
     items: [],
     parts: [
       { name: 'read_quorums.minimal', items: 120 },
@@ -56,7 +56,7 @@ test('lists the parts if no part is given', async () => {
 test('returns the first items and a cursor for the next page', async () => {
   const page = await resultOf({ part: 'read_quorums.minimal' });
   expect(page).toMatchObject({
-    summary: '50 of 120 items of read_quorums.minimal; the run was created by analyze_quorum.',
+    summary: '50 of 120 items of read_quorums.minimal. The run was created by analyze_quorum.',
     total: 120,
   });
   expect((page.items as string[])[0]).toBe('["node-0","node-1"]');

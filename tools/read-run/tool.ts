@@ -78,7 +78,7 @@ export const readRun = defineTool({
     const isTruncated = page?.nextCursor !== undefined && page.items.length < limit;
     return {
       answer: {
-        outcome: `${headline}; the run was created by ${run.tool}.`,
+        outcome: `${headline}. The run was created by ${run.tool}.`,
         facts: isTruncated ? [text`The page has fewer items than ${arg('limit')}, to fit the result size limit.`] : [],
       },
       items: page?.texts ?? [],

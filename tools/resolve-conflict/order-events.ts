@@ -14,14 +14,14 @@ export function orderEvents(steps: readonly Step[]): ConflictReport {
   const concurrent = `${plural(concurrentPairs, 'pair')} of ${plural(events.length, 'event')} ${concurrentPairs === 1 ? 'is' : 'are'} concurrent`;
   return {
     answer: {
-      outcome: `${concurrent}; the longest causal chain has ${plural(longestChain.length, 'event')}.`,
+      outcome: `${concurrent}. The longest causal chain has ${plural(longestChain.length, 'event')}.`,
       facts: [`Clock entries: ${processes.join(', ')}.`],
       details: [
-        "Every event increments its process's entry; a receive first takes the pointwise maximum with the message's clock.",
+        "Every event increments its process's entry. A receive first takes the pointwise maximum with the message's clock.",
         'The steps of each process are listed in the order in which they happened.',
       ],
       nextSteps: [
-        minor('Two events are ordered if one clock is pointwise at most the other; otherwise they are concurrent.'),
+        minor('Two events are ordered if one clock is pointwise at most the other. Otherwise they are concurrent.'),
       ],
     },
     causality: {

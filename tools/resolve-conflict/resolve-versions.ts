@@ -74,7 +74,7 @@ function ignoredArguments({ versions, last, family }: ResolvedVersions, request:
     ...ignoredWhen(
       family === undefined,
       ['data_type'],
-      text`versions are merged only as a set, a counter or a map; send ${arg('operations')} for other types`,
+      text`versions are merged only as a set, a counter or a map. Send ${arg('operations')} for other types`,
     ),
   ];
 }

@@ -7,6 +7,8 @@ import type { Step } from '../../src/engines/conflicts/script/steps.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
 import type { Json } from '../../src/kernel/canonical-json.ts';
 import { renderReceived } from '../../src/kernel/failure.ts';
+import { formatList } from '../../src/kernel/format.ts';
+import { groupBy } from '../../src/kernel/group-by.ts';
 import { WHOLE_VALUE_NOTE } from './version-answer.ts';
 
 interface Comparison {
@@ -21,10 +23,11 @@ interface Comparison {
   readonly hasLibraries: boolean;
 }
 
+const STEP_ID_NOTE = 'By default, the id e1 means step 1, e2 step 2, and so on.';
 const ASSIGNMENT_NOTE =
-  'The strategy automerge runs set as an assignment in place; the others delete the element and insert a new one.';
+  'The strategy automerge runs set as an assignment in place. The others delete the element and insert a new one.';
 const REPLICA_ID_NOTE =
-  'If concurrent updates tie on one key or position, a library decides by replica ID, not by time; the ID is random by default, so a real run may choose the other winner or order.';
+  'If concurrent updates tie on one key or position, a library decides by replica ID, not by time. The ID is random by default, so a real run may choose the other winner or order.';
 
 export function scriptAnswer({
   steps,
@@ -36,21 +39,22 @@ export function scriptAnswer({
   decode,
   hasLibraries,
 }: Comparison): Answer {
-  const results = featured.map(
-    (outcome) => `${outcome.strategy.name} gives ${renderReceived(decode(outcome.merged))}${describeProblems(outcome)}`,
-  );
+  const results = featured.map((outcome) => {
+    const problems = describeProblems(outcome);
+    return `${outcome.strategy.name} gives ${renderReceived(decode(outcome.merged))}${problems && `, and ${problems}`}.`;
+  });
   const isWholeMap = ({ strategy }: Outcome): boolean => strategy.name === 'lww' && family === 'map';
-  const compared = outcomes
-    .filter((outcome) => !featured.includes(outcome) && describeProblems(outcome) !== '')
-    // Readers would otherwise assume a timestamp per key, which loses less.
-    .map(
-      (outcome) =>
-        `${isWholeMap(outcome) ? 'lww on the whole map' : outcome.strategy.name}${describeProblems(outcome)}`,
-    );
+  // Readers would otherwise assume a timestamp per key, which loses less.
+  const nameOf = (outcome: Outcome): string => (isWholeMap(outcome) ? 'lww on the whole map' : outcome.strategy.name);
+  const others = outcomes.filter((outcome) => !featured.includes(outcome) && describeProblems(outcome) !== '');
+  const compared = [...groupBy(others, describeProblems)].map(
+    ([problems, group]) => `With ${formatList(group.map(nameOf), 'or')}, the merge ${problems}.`,
+  );
   return {
-    outcome: `${results.join('; ')}.`,
-    facts: compared.length === 0 ? [] : [`For comparison: ${compared.join('; ')}.`],
+    outcome: results.join(' '),
+    facts: compared,
     conditions: [
+      outcomes.some(({ lost }) => lost.length > 0) && STEP_ID_NOTE,
       steps.some(({ isAssignment }) => isAssignment) && ASSIGNMENT_NOTE,
       hasLibraries && mayTie(script) && REPLICA_ID_NOTE,
       isWholeMap(chosen) && chosen.lost.length > 0 && WHOLE_VALUE_NOTE,
@@ -70,6 +74,7 @@ function mayTie({ updates }: Script): boolean {
 
 const LISTED_IDS_MAX = 4;
 
+/** A predicate, e.g. "loses e3". Empty without problems. */
 function describeProblems({ converges, lost, anomalies }: Outcome): string {
   const ids = lost.slice(0, LISTED_IDS_MAX).map(({ update }) => update.id);
   const more = lost.length > ids.length ? ` and ${lost.length - ids.length} more` : '';
@@ -78,7 +83,7 @@ function describeProblems({ converges, lost, anomalies }: Outcome): string {
     ...(lost.length === 0 ? [] : [`loses ${ids.join(', ')}${more}`]),
     ...anomalies,
   ];
-  return problems.length === 0 ? '' : ` (${problems.join('; ')})`;
+  return formatList(problems);
 }
 
 function assumptionsOf(steps: readonly Step[], family: FamilyName, hasLibraries: boolean): string[] {
@@ -86,9 +91,9 @@ function assumptionsOf(steps: readonly Step[], family: FamilyName, hasLibraries:
   return [
     hasTimestamps
       ? 'A step without a timestamp comes 1 ms after the previous one.'
-      : 'Every step comes 1 ms after the previous one; write "A: write(x) @ 120" to model clock skew.',
+      : 'Every step comes 1 ms after the previous one. Write "A: write(x) @ 120" to model clock skew.',
     ...(hasLibraries
-      ? ['The results come from the installed library versions; other versions may merge differently.']
+      ? ['The results come from the installed library versions. Other versions may merge differently.']
       : []),
     ...(family === 'map' ? ['A key with dots is a path.'] : []),
     ...(family === 'text' ? ['Positions count code points, so an emoji is one character.'] : []),

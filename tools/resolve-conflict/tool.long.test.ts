@@ -240,7 +240,7 @@ test.each([
       { value: { a: 1 }, timestamp: 1 },
       { value: { b: 2 }, timestamp: 2 },
     ],
-    'timestamps per column',
+    'Timestamps per column',
   ],
 ])('the summary says where stores differ in last write wins: %j', async (versions, expected) => {
   const { summary } = await toolCaller('resolve_conflict').resultOf({ strategy: 'lww', versions });

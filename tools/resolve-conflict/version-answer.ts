@@ -14,9 +14,9 @@ import type { ConflictReport } from './schema.ts';
 
 const LISTED_IDS_MAX = 5;
 
-export const WHOLE_VALUE_NOTE = 'Last write wins replaces the whole value; timestamps per column are not modeled.';
+export const WHOLE_VALUE_NOTE = 'Last write wins replaces the whole value. Timestamps per column are not modeled.';
 
-const RIAK_NOTE = text`The bucket is assumed to keep siblings (allow_mult=true); otherwise use ${arg('strategy', 'lww')}.`;
+const RIAK_NOTE = text`The bucket is assumed to keep siblings (allow_mult=true). Otherwise use ${arg('strategy', 'lww')}.`;
 const NO_ANCESTOR_NOTE =
   'No common ancestor of the siblings is given, so they are merged as if the value had started empty, or a counter at 0.';
 
@@ -145,7 +145,7 @@ function versionAssumptions(resolved: ResolvedVersions): Text[] {
     last?.candidates !== undefined && skewAssumption(last),
     last !== undefined &&
       last.ties.length > 0 &&
-      text`If timestamps are equal, the larger node wins, then the larger id; ${arg('strategy', 'cassandra')} first compares the values, as int, double, boolean or text without a TTL.`,
+      text`If timestamps are equal, the larger node wins, then the larger id. ${arg('strategy', 'cassandra')} first compares the values, as int, double, boolean or text without a TTL.`,
   ].filter((sentence) => sentence !== false);
 }
 
@@ -162,7 +162,7 @@ function lacksCommonAncestor({ versions, order: { siblings, relate }, chosen }: 
 
 function skewAssumption({ skewMs, provenSkew }: LastWrite): Text {
   if (skewMs === 0)
-    return text`Wall clocks agree exactly; set ${arg('clock_skew_ms')} to find out whether the winner is certain.`;
+    return text`Wall clocks agree exactly. Set ${arg('clock_skew_ms')} to find out whether the winner is certain.`;
   const proof = provenSkew?.ms === skewMs ? ', which the versions prove' : '';
   return `No two wall clocks differ by more than ${formatNumber(skewMs)} ms${proof}.`;
 }

@@ -163,8 +163,8 @@ test('no claim holds for a product that was replaced by a similar one', async ()
 test('a claim about sites or an outage is computed as a clause, and its advice is a sentence of its own', () => {
   const problem = { ...FIVE, sites: { paris: 3, rome: 2 } };
   const { violations, answer } = review(problem, { protocol: 'Raft', claims: [{ kind: 'survives_site_loss' }] });
-  expect(violations).toMatchObject([{ computed: 'It does not survive the loss of site paris' }]);
-  expect(answer.facts).toEqual([expect.stringMatching(/^No placement .*\.$/)]);
+  expect(violations).toMatchObject([{ computed: 'The cluster does not survive the loss of site paris' }]);
+  expect(answer.facts).toEqual([expect.stringMatching(/^Add a voter in a third site.*\.$/)]);
   const { claims } = review({ ...FIVE, down: ['n1'] }, { protocol: 'Raft', claims: [{ kind: 'writable_now' }] });
   expect(claims).toMatchObject([{ computed: 'With n1 down, reads and writes continue, and 1 more may fail' }]);
 });

@@ -1,5 +1,5 @@
 /**
- * The answer of a simulation. Its first sentence gives the verdict together with the worst outage. Counts of events and
+ * The answer of a simulation. Its outcome gives the verdict together with the worst outage. Counts of events and
  * the shrunk counterexample are only in their fields.
  */
 
@@ -10,7 +10,7 @@ import { type Additions, type Answer, mergeAdditions, minor } from '../../src/ke
 import { attempt } from '../../src/kernel/failure.ts';
 import { formatList, formatPercent, plural } from '../../src/kernel/format.ts';
 import { roundSignificant } from '../../src/kernel/rounding.ts';
-import { arg, args, type Text, text } from '../../src/kernel/text.ts';
+import { arg, args, joinText, type Text, text } from '../../src/kernel/text.ts';
 import type { Requirement } from '../../src/kernel/verdict.ts';
 import { simulationAssumptions } from './assumptions.ts';
 import type { Findings, ProductGaps } from './findings.ts';
@@ -63,11 +63,11 @@ function describeViolation(findings: Findings, { unmodeled }: ProductGaps, avail
   const loss = hasLoss ? (availability?.loss ?? explainWriteLoss(findings)) : undefined;
   const subject = `${unmodeled.length > 0 ? 'The model of ' : ''}${subjectOf(findings, availability)}`;
   const violation = listViolations(findings, availability?.lostData);
-  const result = availability === undefined ? violation : `${availability.effect}, and ${violation}`;
+  const effect = availability === undefined ? '' : ` It ${availability.effect}.`;
   const given = summarizeGivenStates(prepared);
   const finished = runsFinished(findings);
   return {
-    outcome: text`${subject} ${result}${loss === undefined ? '' : text`: ${loss.cause}`}.`,
+    outcome: text`${subject} ${violation}.${loss === undefined ? '' : text` The cause of the loss is that ${loss.cause}.`}${effect}`,
     ...mergeAdditions(
       {
         remedy: loss?.remedy ?? 'Read the counterexample to find the step that causes this.',
@@ -105,10 +105,11 @@ function describeSuccess(findings: Findings, { staleReads }: ProductGaps, availa
   const safety = `${isDurable ? 'loses no acknowledged write and ' : ''}violates no checked property`;
   const given = summarizeGivenStates(prepared);
   const scope = `in ${plural(countFinished(runs), 'run')}${describeFaults(findings)}`;
-  const stale = staleReads && `With these settings, ${staleReads}.`;
+  const staleCause = staleReads?.cause === undefined ? '' : ` The cause is that ${staleReads.cause}.`;
+  const stale = staleReads && `With these settings, reads can be stale.${staleCause}`;
   if (given !== undefined)
     return {
-      outcome: `${subject} ${safety} ${scope}, and the given states show: ${given.conclusion}`,
+      outcome: `${subject} ${safety} ${scope}. The given states show: ${given.conclusion}`,
       facts: [...given.facts, availability && `${availability.trigger}, it ${availability.effect}.`],
       conditions: [
         isQuery(prepared) ? 'No client writes, so the verdict covers only the given states.' : undefined,
@@ -118,15 +119,19 @@ function describeSuccess(findings: Findings, { staleReads }: ProductGaps, availa
   if (availability === undefined) {
     const lacksFailover = metrics.lostWrites !== undefined && !hadFailover(findings) && !ranWithoutFaults(findings);
     return {
-      outcome: `${subject} ${safety} ${scope}${staleReads === undefined ? '' : `, but ${staleReads}`}.`,
+      outcome: `${subject} ${safety} ${scope}${staleReads === undefined ? '' : ', but reads can be stale'}.${staleCause}`,
       remedy: describeUnmeasured(findings),
       conditions: [lacksFailover ? 'No failover happened.' : undefined],
     };
   }
-  const { effect, hasOutage, cause, remedy, loss, notes } = availability;
+  const { effect, hasOutage, remedy, loss, notes } = availability;
   const risk = availability.isDurable === false ? 'A failover can lose acknowledged writes.' : undefined;
   return {
-    outcome: text`${subject} ${safety}, ${hasOutage ? 'but' : 'and'} ${effect}${cause === undefined ? '' : text`: ${cause}`}.`,
+    outcome: joinText([
+      `${subject} violates no checked property, ${hasOutage ? 'but' : 'and'} ${effect}.`,
+      isDurable ? 'It loses no acknowledged write.' : '',
+      causeOf(availability),
+    ]),
     ...mergeAdditions({ remedy: remedy ?? loss?.remedy, conditions: [risk, stale] }, notes),
   };
 }
@@ -157,11 +162,11 @@ function describeUnknown(
     const facts = [loss?.remedy, availability && `${subjectOf(findings, availability)} ${availability.effect}.`];
     return {
       outcome: text`${missing}, so there is no verdict.`,
-      ...mergeAdditions({ remedy: text`To get one, ${remedy}.`, conditions, facts }, availability?.notes),
+      ...mergeAdditions({ remedy: text`To get a verdict, ${remedy}.`, conditions, facts }, availability?.notes),
     };
   }
   return {
-    outcome: `${subjectOf(findings, availability)} ${availability.effect}, but there is no verdict on safety.`,
+    outcome: `There is no verdict on safety. ${subjectOf(findings, availability)} ${availability.effect}.`,
     ...mergeAdditions(explained, { facts: [causeOf(availability), availability.remedy] }, availability.notes),
   };
 }
@@ -244,7 +249,7 @@ function nextStepsOf(findings: Findings): Text[] {
   const diagram = arg('include', ['space_time_svg']);
   if (schedule !== undefined)
     return [
-      text`${diagram} renders the schedule; ${arg('include', ['page_html'])} adds an HTML page, and ${arg('include', ['shiviz'])} a ShiViz log.`,
+      text`${diagram} renders the schedule. ${arg('include', ['page_html'])} adds an HTML page, and ${arg('include', ['shiviz'])} a ShiViz log.`,
     ];
   return [
     findings.example === undefined

@@ -12,10 +12,10 @@ export function simulationAssumptions(
 ): (Note | undefined)[] {
   const { request, definition } = prepared;
   const { network, workload, scenario, given, schedule } = request;
-  const textbook = `${definition.title} follows its paper, not any product's implementation; computation takes no time.`;
+  const textbook = `${definition.title} follows its paper, not any product's implementation. Computation takes no time.`;
   if (schedule !== undefined)
     return [
-      `The run is a schedule of ${plural(schedule.length, 'step')}, one per millisecond; nothing else happens, and times are meaningless.`,
+      `The run is a schedule of ${plural(schedule.length, 'step')}, one per millisecond. Nothing else happens, and times are meaningless.`,
       textbook,
       minor('One schedule without a violation proves nothing.'),
     ];
@@ -46,7 +46,7 @@ export function simulationAssumptions(
     ),
     product &&
       minor(
-        `Each run lasts ${request.durationMs} ms, and a crash kills the process; a pause stands for a host that stops responding.`,
+        `Each run lasts ${request.durationMs} ms, and a crash kills the process. A pause stands for a host that stops responding.`,
       ),
     minor('Runs are samples of all schedules: finding no violation is evidence, not proof.'),
   ];

@@ -34,8 +34,8 @@ export interface Findings {
 export interface ProductGaps extends Additions {
   /** Sentences about behavior in the requested scenario that the runs do not show. They withhold `holds`. */
   readonly unmodeled: readonly Text[];
-  /** A clause, if the simulated settings allow stale reads, which no property checks. */
-  readonly staleReads?: string | undefined;
+  /** Present if the simulated settings allow stale reads, which no property checks. The cause is a clause. */
+  readonly staleReads?: { readonly cause?: string } | undefined;
   /** Why a violation in the runs does not apply to the product: it may not fail over, or it shuts down cleanly. */
   readonly ignoresViolations?: 'no_failover' | 'clean_restart' | undefined;
   /** The product allows stale reads, even if the simulated protocol does not. */

@@ -21,7 +21,7 @@ export function simulationNames({ protocol, variant, scenario }: SimulationToolR
   const definition = getProtocol(protocol);
   return {
     answer: {
-      outcome: `Nothing was run: these are the options for ${definition.title}; settings are shown with their defaults.`,
+      outcome: `Nothing was run: these are the options for ${definition.title}. Settings are shown with their defaults.`,
     },
     names: { variants: variantNames(definition), settings: settingNames(definition), scenarios },
   };

@@ -1,6 +1,6 @@
 /** Withholds `holds` for an informal scenario, unless every scenario that the name can mean holds too. */
 
-import { mergeAdditions } from '../../src/kernel/answer.ts';
+import { mergeAdditions, underAssumption } from '../../src/kernel/answer.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { unknown } from '../../src/kernel/verdict.ts';
 import { handleRunSimulation, type SimulationContext } from './handler.ts';
@@ -21,7 +21,7 @@ export async function simulateEachReading(
     const notes = mergeAdditions(
       {
         remedy: text`Pass ${arg('scenario', request.scenario)} or ${arg('scenario', scenario)}.`,
-        conditions: [text`For ${request.scenario}, the answer is: ${answer.outcome}`],
+        conditions: [underAssumption(`the scenario is ${request.scenario}`, answer.outcome)],
         details: answer.facts,
       },
       { ...answer, facts: [] },

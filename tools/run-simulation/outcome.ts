@@ -182,7 +182,7 @@ function describeTrigger({ source: { faultClass, median } }: ReportedOutage, { p
   if (active.length > 1 && !median.isRejoin)
     return `With ${formatList(active.map((fault) => describeFault(fault, prepared.names)))}`;
   if (faultClass === undefined)
-    return `${median.isRejoin ? 'After' : 'With'} ${describeFault(median.injected.fault, prepared.names)}`;
+    return `${median.isRejoin ? 'After a period with' : 'With'} ${describeFault(median.injected.fault, prepared.names)}`;
   if (!median.isRejoin) return `When ${FAULTS[faultClass]}`;
   return `When ${FAULTS[faultClass]} and then ${faultClass === 'cut_link' ? 'restored' : 'rejoins'}`;
 }

@@ -167,7 +167,7 @@ test('the crash of a Kafka follower stalls writes until its session of 9 s expir
 });
 
 test.each([
-  [{ system: 'cassandra' }, /^[^.]*can be stale[^.]*R \+ W = 2.*covers only[^.]*replicas converge/],
+  [{ system: 'cassandra' }, /^[^.]*can be stale\. [^.]*R \+ W = 2.*covers only[^.]*replicas converge/],
   [{ protocol: 'dynamo', settings: { read_quorum: 1 } }, /^[^.]*stale.*covers only[^.]*replicas converge/],
   [{ protocol: 'zab', settings: { reads: 'local' } }, /^[^.]*stale.*covers only/],
   [{ protocol: 'dynamo', settings: { sloppy_quorum: false } }, /^(?!.*stale)/],

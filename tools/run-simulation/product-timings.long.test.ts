@@ -122,7 +122,10 @@ test('a run that is too short for a failover is lengthened, and the summary says
 
 test('timeouts that the product rejects get no verdict, and contradicting ones an error', async () => {
   const { verdict, summary } = await resultOf({ ...FAILOVER, system: 'etcd', settings: { 'heartbeat-interval': 900 } });
-  expect([verdict, summary]).toEqual(['unknown', expect.stringMatching(/^etcd requires election-timeout/)]);
+  expect([verdict, summary]).toEqual([
+    'unknown',
+    expect.stringMatching(/^There is no verdict[^.]*\. etcd requires election-timeout/),
+  ]);
   const settings = { 'election-timeout': 2000, ETCD_ELECTION_TIMEOUT: 3000 };
   expect(await failureOf({ system: 'etcd', settings })).toMatchObject({ code: 'input/conflict' });
 });

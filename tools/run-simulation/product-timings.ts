@@ -20,7 +20,7 @@ import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { findNamed } from '../../src/kernel/names.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
-import { call, joinText, text } from '../../src/kernel/text.ts';
+import { call, text } from '../../src/kernel/text.ts';
 import { familyOf, findModel } from '../tune-timeouts/scope.ts';
 import { readValue, settingNamed } from '../tune-timeouts/settings.ts';
 import { ruleText } from '../tune-timeouts/warnings.ts';
@@ -68,10 +68,7 @@ export function translateTimeouts({
   const unread = mechanisms === undefined ? names.filter((name) => !read.includes(name)) : [];
   const overridden = names.length === 0 ? [] : Object.keys(translated).filter((name) => name in settings);
   const violated = fitted.violatedRules.filter(({ isRecommendation }) => !isRecommendation);
-  const rules = joinText(
-    violated.map((rule) => ruleText(elections, rule)),
-    '; ',
-  );
+  const rules = violated.map((rule) => ruleText(elections, rule)).join('. ');
   const harmlessBecause = 'only the time to detect a failure is simulated';
   return {
     change: { settings: withTimeouts(model.protocol, translated, others) },
@@ -79,7 +76,10 @@ export function translateTimeouts({
     ignored: unread.length === 0 ? [] : [{ what: `${formatList(unread)} had no effect`, harmlessBecause }],
     ...(violated.length > 0 && {
       remedy: text`Correct the timeouts, or let ${call('tune_timeouts')} choose them.`,
-      undecided: { reason: text`${rules}, so there is no verdict.`, assumption: 'it ran with these values' },
+      undecided: {
+        reason: text`There is no verdict, because the settings break a rule of ${product.title}. ${rules}.`,
+        assumption: `${product.title} runs with these values`,
+      },
     }),
   };
 }

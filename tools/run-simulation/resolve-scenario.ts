@@ -84,7 +84,7 @@ function countIn(name: string): number {
   return /\b(?:cluster|power)\b/.test(name) && !isAboutOneNode ? Infinity : 1;
 }
 
-const FLUSH_NOTE = 'Simulated nodes flush every write; a product that acknowledges before fsync can lose more.';
+const FLUSH_NOTE = 'Simulated nodes flush every write. A product that acknowledges before fsync can lose more.';
 
 /** The nodes are down from 20% to 50% of the run, as in the named scenarios. */
 function crashOf(given: SimulationToolRequest, name: string, count: number): Adjusted {

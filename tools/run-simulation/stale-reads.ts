@@ -14,14 +14,14 @@ export function staleReads(findings: Findings, settings: SettingValues = {}): Pr
   const fact =
     product && productFact('linearizable', '', { problem_type: 'replication', system: product.id, settings }, nodes);
   if (fact === undefined && canBeStale && !findings.isUndecided)
-    return { ...NO_GAPS, staleReads: 'reads can be stale', details: [describeCoverage(findings)] };
+    return { ...NO_GAPS, staleReads: {}, details: [describeCoverage(findings)] };
   if (fact === undefined || fact.holds) return NO_GAPS;
   const { title, because } = fact;
   const notLinearizable = `With these settings, ${title} is not linearizable, which the verdict does not cover: ${because}.`;
   if (scenario === 'stale-reads') return { unmodeled: [notLinearizable] };
   const gaps = { ...NO_GAPS, isNotLinearizable: true };
   return canBeStale
-    ? { ...gaps, staleReads: `reads can be stale (${because})`, details: [describeCoverage(findings)] }
+    ? { ...gaps, staleReads: { cause: because }, details: [describeCoverage(findings)] }
     : { ...gaps, details: [notLinearizable] };
 }
 

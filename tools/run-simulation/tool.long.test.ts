@@ -53,15 +53,15 @@ describe('given Paxos states', () => {
     expect(result.given?.proposals).toEqual([
       'A new proposer with promises from {n1, n2} or {n1, n3} or {n2, n3} must propose 8.',
     ]);
-    expect(result.summary).toMatch(/^[^.]*violates no[^.]*8 is chosen in ballot 2.n2: n2 and n3 accepted it/);
+    expect(result.summary).toMatch(/^[^.]*violates no[^.]*\. [^.]*8 is chosen in ballot 2.n2: n2 and n3 accepted it/);
     expect([result.verdict, result.runs_broken]).toEqual(['holds', 0]);
     expect(result.timeline.join()).toContain('Learn 8');
     expect(result.assumptions).toContain('The cluster starts in the given states, with no message in flight.');
   });
 
-  test('without writers are a query, whose answer is in the first sentence', async () => {
+  test('without writers are a query, whose answer directly follows the verdict', async () => {
     const query = { ...CHOSEN_8, duration_ms: 1, settle_ms: 0, workload: { clients: 0 } };
-    const answerFirst = expect.stringMatching(/^[^.]*8 is chosen/);
+    const answerFirst = expect.stringMatching(/^[^.]*(?:\. The|the) given states show: 8 is chosen/);
     expect(await resultOf(query)).toMatchObject({
       verdict: 'holds',
       exercised: { given_states: 3 },

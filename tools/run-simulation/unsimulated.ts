@@ -89,6 +89,6 @@ function describeTimeouts(system: string): Additions {
     remedy:
       timeouts.length === 0
         ? text`For the timeouts of ${system}, use ${tool}.`
-        : text`By default, a failover of ${model.title} can wait for ${formatList(timeouts)}, so clients must retry; ${tool} estimates the total.`,
+        : text`By default, a failover of ${model.title} can wait for ${formatList(timeouts)}, so clients must retry. ${tool} estimates the total.`,
   };
 }

@@ -87,7 +87,7 @@ describe('a run without a violation', () => {
     ],
     [
       { ...servers, faults: [missed], peerTraffic: 0 },
-      'The fault partition hit no traffic, because no server connected to a relay; they probably announce their own addresses: make them use',
+      'The fault partition hit no traffic, because no server connected to a relay. They probably announce their own addresses: make them use',
     ],
     [
       { operations: [...operations(7, 0), ...failures(776, 10)] },
@@ -216,8 +216,7 @@ describe('a run with findings', () => {
       ),
     ).toMatchObject({
       verdict: 'violated',
-      summary: 'A write was lost. Fault at that time: n0 paused. Also: b.',
-      assumptions: ['1 more finding.'],
+      summary: 'A write was lost. Fault at that time: n0 paused. Also: b. 1 more finding.',
     });
   });
 

@@ -50,7 +50,7 @@ export function answerOf(findings: Findings): Answer {
       ...adjustedTimeoutNotes(system, request, tuned),
       hasMedian
         ? undefined
-        : text`Assumed: a median round trip of ${formatNumber(trips.medianMs)} ms; measure it between the farthest members and pass ${arg('rtt_ms')}.`,
+        : text`Assumed: a median round trip of ${formatNumber(trips.medianMs)} ms. Measure it between the farthest members and pass ${arg('rtt_ms')}.`,
     ],
   };
   // The renderer states a sentence only once, so the outcome may also be among the facts or conditions.
@@ -69,7 +69,7 @@ function describeFailover({ system, request, tuned, failover, recommendation }: 
     rejected === undefined
       ? `${system.title}: ${timing}${hasSettings ? ' with your settings' : describeOrigin(system, tuned)}`
       : `With ${rejected}: ${timing}`;
-  return `${settings}; ${describeOutcome(system, failover)}.`;
+  return `${settings}. ${describeOutcome(system, failover)}.`;
 }
 
 /** From this rate on, the 99th percentile is the time limit of the simulation. */
@@ -77,10 +77,10 @@ const UNFINISHED_RATE_MAX = 0.01;
 
 function describeOutcome(system: ElectionSystem, failover: Failover): string {
   if ((failover.unfinished?.rate ?? 0) >= UNFINISHED_RATE_MAX) {
-    return `after a crash, the cluster may fail to elect a leader (${describeUnfinished(failover)})`;
+    return `After a crash, the cluster may fail to elect a leader (${describeUnfinished(failover)})`;
   }
   const outcome = `${system.windows[0].until} in ${describeDuration(system, failover)}`;
-  return `after ${system.detectsClosedConnections ? 'a host stops responding' : 'a crash'}, ${outcome}`;
+  return `After ${system.detectsClosedConnections ? 'a host stops responding' : 'a crash'}, ${outcome}`;
 }
 
 /** A sum of phases has no retries, so it supports a range but no 99th percentile. */
@@ -94,7 +94,7 @@ function describeDuration(
     return `about ${formatMs(p50)}${range}, if no step is delayed or retried`;
   }
   const older =
-    olderMs === undefined ? '' : `; before ${preVoteSince}, which added pre-vote, the median is ${formatMs(olderMs)}`;
+    olderMs === undefined ? '' : `. Before ${preVoteSince}, which added pre-vote, the median is ${formatMs(olderMs)}`;
   return `${formatMs(p50)} (median), 99% within ${formatMs(p99)}${older}`;
 }
 
@@ -146,7 +146,7 @@ export function otherCauseNotes(
     text`pauses above ${formatNumber(Math.round(toleratedStallMs(tuned)))} ms (${arg('pause_ms')})`,
   ];
   return [
-    text`A false failover would be caused by a stall, not by these round trips: check ${listText(causes)}, and raise the timeout if you cannot remove the stall.`,
+    text`A false failover would be caused by a stall, not by these round trips. Check ${listText(causes)}. Raise the timeout if you cannot remove the stall.`,
   ];
 }
 

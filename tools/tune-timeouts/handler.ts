@@ -315,7 +315,7 @@ function assumptionsOf({ heartbeatsBypassDisk }: ElectionSystem, request: Timeou
   const { rtt_ms: medianMs, rtt_p99_ms: p99Ms, fsync_p99_ms: writeMs, pause_ms: pauseMs } = request;
   const shape = `Round trips are log-normal with median ${formatNumber(trips.medianMs)} ms and 99th percentile ${formatNumber(trips.p99Ms)} ms`;
   return [
-    medianMs !== undefined && p99Ms === undefined ? `${shape}; the 99th percentile is assumed.` : `${shape}.`,
+    medianMs !== undefined && p99Ms === undefined ? `${shape}. The 99th percentile is assumed.` : `${shape}.`,
     writeMs === undefined || heartbeatsBypassDisk
       ? `Disk writes never delay a heartbeat, and a vote is persisted within ${writeMs ?? WRITE_P99_MS_ASSUMED} ms.`
       : `Each heartbeat waits for a disk write, with a median of ${formatNumber(writeMs / WRITE_P99_TO_MEDIAN)} ms.`,
@@ -325,7 +325,7 @@ function assumptionsOf({ heartbeatsBypassDisk }: ElectionSystem, request: Timeou
       : [
           `The timeout is the vendor’s value, raised to at least ${ROUND_TRIPS_PER_TIMEOUT} round trips, and further if a live leader would be suspected more than once a month (for round trips, only up to ${TUNED_TIMEOUT_MAX_MS / 1000} s).`,
         ]),
-    'One member fails, and only the timeout detects it; the others are up, up to date and reachable.',
+    'One member fails, and only the timeout detects it. The others are up, up to date and reachable.',
   ];
 }
 

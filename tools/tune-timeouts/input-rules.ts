@@ -169,7 +169,7 @@ function treatOutlierAsPause({
   return {
     change: { rtt_p99_ms: undefined, pause_ms: Math.max(pauseMs, p99Ms) },
     conditions: [
-      `A 99th percentile of ${formatNumber(p99Ms)} ms is a stall rather than latency, so it is treated as a pause; find its cause.`,
+      `A 99th percentile of ${formatNumber(p99Ms)} ms is a stall rather than latency, so it is treated as a pause. Find its cause.`,
     ],
   };
 }

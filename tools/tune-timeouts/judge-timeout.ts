@@ -13,7 +13,7 @@ import {
   timingOf,
 } from '../../src/engines/elections/tune.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
-import { formatList, formatNumber, formatPercent } from '../../src/kernel/format.ts';
+import { formatNumber, formatPercent } from '../../src/kernel/format.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { ROUNDING_MAX } from './ignored.ts';
 import { ruleText, SPLIT_RATE_MAX } from './warnings.ts';
@@ -56,7 +56,7 @@ function describeVerdict(checked: CheckedTimeout): Answer {
   const reasons = reasonsTooShort(checked);
   const stepDown = describeStepDown(checked);
   if (stepDown !== undefined && reasons.length === 1) return stepDown;
-  if (reasons.length > 0) return { outcome: `${subject} is too short: ${formatList(reasons)}.` };
+  if (reasons.length > 0) return { outcome: `${subject} is too short: ${reasons.join('. Also, ')}.` };
   if (splitRate > SPLIT_RATE_MAX) {
     return {
       outcome: `${subject} has too narrow a range: ${formatPercent(Number(splitRate.toPrecision(2)))} of elections end in a split vote.`,
@@ -65,7 +65,7 @@ function describeVerdict(checked: CheckedTimeout): Answer {
   const vendorMs = comparableMs(checked, fitSettings(system, 1));
   const isRoundedUp = fittedMs > requestedMs * (1 + ROUNDING_MAX);
   const judged = isRoundedUp
-    ? `${subject} was not checked, because the model rounds it up to ${formatNumber(fittedMs)} ms; that value`
+    ? `${subject} was not checked, because the model rounds it up to ${formatNumber(fittedMs)} ms. That value`
     : subject;
   const verdict = fittedMs < vendorMs ? describeRisk(judged, checked, vendorMs) : describeCoverage(judged, checked);
   return { ...verdict, conditions: checked.hasSettings ? [] : effectsOfSingleChange(system, tuned) };
@@ -98,17 +98,17 @@ const COMMON_STALL_MS = 1000;
 /** Vendors size their timeouts for stalls, so fast round trips are no evidence that a shorter timeout is safe. */
 function describeRisk(subject: string, { system, tuned, trips, stalls }: CheckedTimeout, vendorMs: number): Answer {
   const toleratedMs = Math.round(toleratedStallMs(tuned));
-  const risk = `it is below the vendor’s ${formatNumber(Math.round(vendorMs))} ms, and a stall of more than ${formatNumber(toleratedMs)} ms can trigger a failover`;
+  const risk = `below the vendor’s ${formatNumber(Math.round(vendorMs))} ms, and a stall of more than ${formatNumber(toleratedMs)} ms can trigger a failover`;
   if (stalls.pauseMs) {
     return {
-      outcome: `${subject} covers a median round trip of ${formatNumber(trips.medianMs)} ms and your pause of ${formatNumber(stalls.pauseMs)} ms, but ${risk}.`,
+      outcome: `${subject} covers a median round trip of ${formatNumber(trips.medianMs)} ms and your pause of ${formatNumber(stalls.pauseMs)} ms. However, it is ${risk}.`,
     };
   }
   // With a processing limit, a long pause_ms is taken as processing time, so passing it would not change this verdict.
   const measure =
     system.processingLimit === undefined ? text`, or measure the longest stall and pass ${arg('pause_ms')}` : '';
   return {
-    outcome: `${subject} ${toleratedMs < COMMON_STALL_MS ? 'is risky' : 'may be too short'}, although it covers the round trips: ${risk}.`,
+    outcome: `${subject} ${toleratedMs < COMMON_STALL_MS ? 'is risky' : 'may be too short'}, although it covers the round trips. It is ${risk}.`,
     remedy: text`Raise it if you see false failovers${measure}.`,
   };
 }
@@ -119,7 +119,7 @@ function describeCoverage(subject: string, checked: CheckedTimeout): Answer {
   const recommendedMs = comparableMs(checked, recommended.settings);
   const alternative =
     !checked.hasSettings && comparableMs(checked, tuned.settings) > recommendedMs
-      ? `; ${formatNumber(Math.round(recommendedMs))} ms fails over sooner, but tolerates shorter stalls`
+      ? `. A timeout of ${formatNumber(Math.round(recommendedMs))} ms fails over sooner, but tolerates shorter stalls`
       : '';
   // A vendor's production value can be shorter than its default.
   const remedy =
@@ -170,7 +170,7 @@ type FittedTimeout = Omit<CheckedTimeout, 'recommended' | 'splitRate'>;
 /** A limit of the product or of the tuning can leave the recommended timeout too short. */
 export function judgeRecommendation(fitted: Omit<FittedTimeout, 'requestedMs' | 'isSetting'>): string | undefined {
   const reasons = reasonsTooShort({ ...fitted, requestedMs: Infinity, isSetting: false });
-  return reasons.length === 0 ? undefined : `Even the recommended timeout is too short: ${formatList(reasons)}.`;
+  return reasons.length === 0 ? undefined : `Even the recommended timeout is too short: ${reasons.join('. Also, ')}.`;
 }
 
 /** True if the judgment calls the timeout too short, or its range too narrow. */

@@ -56,7 +56,7 @@ export function recommendationFor(checked: CheckedTimeout, nodes: number): Recom
     source: 'computed',
     checkedName,
     notes: {
-      remedy: `The fields recommended and config ${change}${list}; the other figures describe ${checkedName}.`,
+      remedy: `The fields recommended and config ${change}${list}. The other figures describe ${checkedName}.`,
       conditions: [judgeRecommendation({ ...checked, tuned: recommended })],
     },
   };

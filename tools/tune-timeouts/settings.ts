@@ -38,7 +38,7 @@ export function omitUnmodeledSettings({
   const change = { settings: modeled.length === 0 ? undefined : Object.fromEntries(modeled) };
   const ignored = unusedSettings(Object.keys(omitSettings(others, decisive)));
   if (decisive.length === 0) return { change, ignored };
-  const condition = `Not modeled: ${listNames(decisive)}; the figures depend only on ${formatList(names)}.`;
+  const condition = `Not modeled: ${listNames(decisive)}. The figures depend only on ${formatList(names)}.`;
   return { change, ignored, conditions: [condition] };
 }
 

@@ -52,7 +52,7 @@ test('a heavy latency tail causes false elections, and a longer timeout reduces 
 test('on a healthy network, points to disks and pauses and accounts for them', async () => {
   const quiet = await resultOf({ system: 'etcd', rtt_ms: 1 });
   expect(quiet.false_election_rate).toBe(0);
-  expect(quiet.summary).toMatch(/not by these round trips: check packet loss.*slow disks \(fsync_p99_ms\) and pauses/);
+  expect(quiet.summary).toMatch(/not by these round trips\. Check packet loss.*slow disks \(fsync_p99_ms\) and pauses/);
   const slow = await resultOf({ system: 'etcd', rtt_ms: 1, fsync_p99_ms: 500, election_timeout_min_ms: 1000 });
   expect(slow.false_election_rate).toBeGreaterThan(1);
   expect(slow.warnings.join()).toContain('times per day');
@@ -149,7 +149,7 @@ test.each([
   [{ system: 'redis-sentinel', setting_ms: 5000 }, /^Your timeout .* may be too short/],
   [
     { system: 'redis-sentinel', setting_ms: 5000, pause_ms: 800 },
-    /^Your timeout .* your pause of 800 ms, but it is below/,
+    /^Your timeout .* your pause of 800 ms\. However, it is below/,
   ],
   [{ system: 'kafka consumer', setting_ms: 10_000, pause_ms: 30_000 }, /too short: .* if it also stops heartbeats/],
   [{ system: 'etcd', pause_ms: 120_000 }, /^Even the recommended timeout is too short: a pause of 120000 ms/],
@@ -295,7 +295,7 @@ test.each<[object, RegExp]>([
   [{ system: 'vault', rtt_ms: 30 }, /timeout 5000.*below 8 ms/],
   [{ system: 'Patroni with ZooKeeper' }, /ZooKeeper has its own/],
   [{ system: 'kafka consumer', election_timeout_min_ms: 3_600_000 }, /maximum .* is 1800000 ms/],
-  [{ system: 'zookeeper', rtt_ms: 1 }, /after a host stops responding.*A process crash .* at once/],
+  [{ system: 'zookeeper', rtt_ms: 1 }, /After a host stops responding.*A process crash .* at once/],
   [{ system: 'cassandra', nodes: 2 }, /^(?!.*cannot fail over).*not modeled here/],
   [{ system: 'kubernetes-lease' }, /^(?!.*tolerationSeconds)/],
   [{ system: 'valkey' }, /means Redis Sentinel/],

@@ -104,7 +104,7 @@ function describeBound(
   timeoutMs: number | undefined,
   limits: TimeoutLimits | undefined,
 ): string[] {
-  const bound = `Any failure detection timeout should exceed ${formatNumber(ms)} ms (${cause}) plus the heartbeat interval; keep a default that is longer.`;
+  const bound = `Any failure detection timeout should exceed ${formatNumber(ms)} ms (${cause}) plus the heartbeat interval. Keep a default that is longer.`;
   const relevant = ms < RELEVANT_BOUND_MS ? [] : [bound];
   if (timeoutMs === undefined) return relevant;
   const subject = `Your timeout of ${formatNumber(timeoutMs)} ms`;

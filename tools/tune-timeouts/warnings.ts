@@ -51,7 +51,7 @@ export function timeoutWarnings({
       : []),
     ...(splitRate > SPLIT_RATE_MAX
       ? [
-          `${formatPercent(Number(splitRate.toPrecision(3)))} of elections end without a winner: the timeout range of ${formatNumber(timeoutMinMs)} to ${formatNumber(timeoutMaxMs)} ms is too narrow; try a maximum of ${neededMs} ms.`,
+          `${formatPercent(Number(splitRate.toPrecision(3)))} of elections end without a winner: the timeout range of ${formatNumber(timeoutMinMs)} to ${formatNumber(timeoutMaxMs)} ms is too narrow. Try a maximum of ${neededMs} ms.`,
         ]
       : []),
     ...(isLeaseSafe

@@ -19,7 +19,7 @@ export const CORRUPT_PAGE: Explanation = {
   mode: 'disk_error',
   replaces: 'data_divergence',
   cause: 'read a corrupt page from its own data files',
-  remedy: 'Copy the data directory and check the disk; then restore the data from a replica or a backup',
+  remedy: 'Copy the data directory and check the disk. Then restore the data from a replica or a backup',
 };
 
 /** For locks that the kernel releases when their process exits, so that a leftover file does no harm. */

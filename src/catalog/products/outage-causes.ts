@@ -50,7 +50,7 @@ const EXPLAINERS: Readonly<Record<string, Explainer>> = {
     if (election === undefined || outage.faultClass === 'leader_killed') return election;
     return {
       cause: `${election.cause}, and then for their requests to the silent primary to time out`,
-      remedy: 'Let clients retry for longer than the outage; a lower electionTimeoutMillis shortens only a part of it.',
+      remedy: 'Let clients retry for longer than the outage. A lower electionTimeoutMillis shortens only a part of it.',
     };
   },
   'redis-sentinel': (outage, settings) =>
@@ -85,8 +85,8 @@ function waitFor(subject: string, setting: string, ms: string | number | undefin
   return {
     cause: `${subject} ${setting} (${seconds(ms)})`,
     remedy:
-      'Unacknowledged writes can fail, so let clients retry for longer than the outage; ' +
-      `lower ${setting} only if no normal stall comes close to it.`,
+      'Unacknowledged writes can fail, so let clients retry for longer than the outage. ' +
+      `Lower ${setting} only if no normal stall comes close to it.`,
   };
 }
 
@@ -172,7 +172,7 @@ function explainStandby(faultClass: FaultClass | undefined, settings: Settings):
 export function explainReturnLoss(settings: Settings, durationMs: number | undefined): string {
   const length = durationMs === undefined ? '' : ` for about ${seconds(durationMs)}`;
   const exposed =
-    settings.manager === 'sentinel' ? '; a client that asks the Sentinels for the master sends it none' : '';
+    settings.manager === 'sentinel' ? '. A client that asks the Sentinels for the master sends it none' : '';
   return `When the old leader returns, it accepts writes${length}, which are lost too${exposed}.`;
 }
 

@@ -67,7 +67,7 @@ export function describePlacement({ kind, members, replicas, isZoneAware, zoneCo
 export function factorRemarks(factor: number, nodes: number, replicas = nodes): string[] {
   return factor > nodes
     ? [
-        `A replication factor of ${factor} needs ${factor} nodes with data; the answer is for ${plural(replicas, 'replica')}.`,
+        `A replication factor of ${factor} needs ${factor} nodes with data. The answer is for ${plural(replicas, 'replica')}.`,
       ]
     : [];
 }

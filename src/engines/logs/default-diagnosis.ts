@@ -50,7 +50,7 @@ export function defaultDiagnosis(
         ...healthy,
         score: 0.9,
         certainty: 'computed',
-        cause: 'these logs show no failure; elections at startup are normal',
+        cause: 'these logs show no failure, and elections at startup are normal',
       }
     : { ...healthy, cause: 'no failure was recognized in these lines', confirmWith: gap };
 }

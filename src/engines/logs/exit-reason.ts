@@ -13,7 +13,7 @@ export function withExitReason(finding: Finding, { bursts }: Situation): Finding
   const { explanation } = exit.details;
   // A later successful start removes the finding of this message, but not the failed start.
   if (explanation?.preventsStartup === true && explanation.mode !== mode)
-    return { ...finding, cause: `${cause}; it ${explanation.cause}` };
+    return { ...finding, cause: `${cause}: it ${explanation.cause}` };
   if (!isFatal(exit) || explanation !== undefined) return finding;
   const errors = bursts.filter(
     ({ source, line, timeMs, message }) =>

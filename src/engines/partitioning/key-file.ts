@@ -57,7 +57,7 @@ function keysInTable(lines: readonly string[], { index, separator, column, title
   const skipped = index === 0 ? 'the header is skipped' : 'the header and the lines above it are skipped';
   return {
     keys: keys.filter((key) => key !== ''),
-    assumption: `Keys are read from the column ${titles[column]}; ${skipped}.`,
+    assumption: `Keys are read from the column ${titles[column]}, and ${skipped}.`,
   };
 }
 

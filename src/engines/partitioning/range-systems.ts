@@ -55,7 +55,7 @@ export const RANGE_SYSTEMS: Readonly<Record<string, RangeSystem>> = {
     title: 'DynamoDB',
     bytesMax: 10 * GIB,
     requestsMax: 1000,
-    requestsNote: text`Requests count as writes of up to 1 KB, of which one partition, and so one item, takes 1,000 per second; for strongly consistent reads of up to 4 KB, set ${arg('limit_per_second', 3000)}.`,
+    requestsNote: text`Requests count as writes of up to 1 KB, of which one partition, and so one item, takes 1,000 per second. For strongly consistent reads of up to 4 KB, set ${arg('limit_per_second', 3000)}.`,
     isHashed: true,
     source: '1,000 write units per partition; reads may reach 3,000',
   },

@@ -66,7 +66,7 @@ export const basisFields = {
 };
 
 /** The first field of every result. */
-export const summaryField = z.string().describe('The result in one to three sentences.');
+export const summaryField = z.string().describe('The result, conclusion first.');
 
 /** The command that reproduces the call; the registry fills it in. */
 export const reproduceField = z.string().describe('Command that reproduces this result.');

@@ -120,8 +120,8 @@ function partitionMap({ nodes, replicas, sizes }: ReplicaGroup, { peakToMean, mo
   const peakLoad = formatNumber(roundToThreeDigits(peakToMean));
   return {
     summary: isOnAllNodes
-      ? `Each of the ${nodes * virtualNodes} partitions is on all ${nodes} nodes, so hashing spreads only their leaders; with more nodes it spreads the data too.`
-      : `Each of the ${nodes * virtualNodes} partitions is on ${plural(replicas, 'node')}; ${share} of the data moves when a node leaves.`,
+      ? `Each of the ${nodes * virtualNodes} partitions is on all ${nodes} nodes, so hashing spreads only their leaders. With more nodes it spreads the data too.`
+      : `Each of the ${nodes * virtualNodes} partitions is on ${plural(replicas, 'node')}, and ${share} of the data moves when a node leaves.`,
     configuration: { partitions: nodes * virtualNodes },
     proof: [
       'Partitions: every key belongs to the first point after its hash on the ring, and therefore to exactly one group. A node that leaves gives up its own ranges, and no other key moves.',

@@ -47,7 +47,7 @@ export function reviewVerdict(review: ReviewFindings): Verdict {
     const count = `${violations.length} of ${plural(claimsChecked, 'claim')} ${isSingular ? 'is' : 'are'} false`;
     return violated({
       ...common,
-      outcome: `${count}${isSingular ? ',' : '; the first,'} at ${first.path}: ${first.computed}.`,
+      outcome: `${count}${isSingular ? ',' : '. The first is'} at ${first.path}: ${first.computed}.`,
       conditions: uncheckedCount === 0 ? [] : [`${unchecked}.`],
       nextSteps: [text`Correct the false claims, or ask ${call('solve_problem')} for a design.`, restate],
     });

@@ -103,11 +103,11 @@ function withoutQuorum(kind: ClaimKind, protocol: string, context: ReviewContext
   if (!QUORUM_CLAIMS.has(kind) || hasQuorum) return undefined;
   if (problem.problem_type === 'transaction')
     return notChecked(
-      'the protocol names no replication, and a transaction needs every participant, not a quorum; plan_transaction simulates each crash',
+      'the protocol names no replication, and a transaction needs every participant, not a quorum. plan_transaction simulates each crash',
     );
   if (isIndependent || productsNamedIn(protocol, 'replication').length > 0) return undefined;
   return notChecked(
-    'the protocol is not known to use a quorum; without one, failover needs an external coordinator or an operator that fences the old primary. Set problem.system or configuration.quorum_size',
+    'the protocol is not known to use a quorum. Without one, failover needs an external coordinator or an operator that fences the old primary. Set problem.system or configuration.quorum_size',
   );
 }
 
@@ -127,7 +127,7 @@ function unlikeProduct(kind: ClaimKind, protocol: string, context: ReviewContext
     const tolerance = analysis.ok ? analysis.value?.failuresSurvived : undefined;
     if (tolerance === undefined || tolerance === generic) continue;
     return notChecked(
-      `${title} on ${plural(nodes, 'node')} survives ${plural(tolerance, 'failure')} with ${settings === undefined ? 'its default' : 'these'} settings, unlike one majority quorum; use analyze_quorum`,
+      `${title} on ${plural(nodes, 'node')} survives ${plural(tolerance, 'failure')} with ${settings === undefined ? 'its default' : 'these'} settings, unlike one majority quorum. Use analyze_quorum`,
     );
   }
   return undefined;
@@ -159,7 +159,7 @@ function checkQuality(kind: ClaimKind, protocol: string, { problem, nodes }: Rev
   }
   if (rule === undefined) return notChecked(`there is no rule for ${kind} with ${protocol}`);
   if (rule.holds && others.some(({ holds }) => !holds) && hasSeveralParts(protocol))
-    return notChecked('only a part of the protocol has this property; name just the part that the claim is about');
+    return notChecked('only a part of the protocol has this property. Name just the part that the claim is about');
   return claimResult(rule.holds, rule.computed, rule.evidence);
 }
 
@@ -178,14 +178,14 @@ function fromRefutation(refutation: Refutation | undefined, computed: string, ev
   return refutation === undefined ? claimResult(true, computed, evidence) : { verdict: 'violated', ...refutation };
 }
 
-const NODES_UNKNOWN = notChecked('the number of replicas is unknown; set configuration.replicas');
+const NODES_UNKNOWN = notChecked('the number of replicas is unknown. Set configuration.replicas');
 
 /** Assumes the worst case, in which all failed nodes are in the same group. */
 function checkSurvival(failures: number, context: ReviewContext): ClaimResult {
   const { nodes, faultModel, isIndependent, settings, problem, situation } = context;
   if (nodes === undefined || nodes < 1) return NODES_UNKNOWN;
   if (problem.system !== undefined && situation?.failuresSurvived !== undefined) {
-    const scope = situation.scopeClauses.length === 0 ? '' : ` (Assumed: ${situation.scopeClauses.join('; ')})`;
+    const scope = situation.scopeClauses.map((clause) => `. Assumed: ${clause}`).join('');
     const computed = `${problem.system} with ${plural(nodes, 'node')} and these settings survives ${plural(situation.failuresSurvived, 'failure')}${scope}`;
     const evidence = "the product's rules for votes and acknowledgments";
     return claimResult(failures <= situation.failuresSurvived, computed, evidence);
@@ -269,7 +269,7 @@ function checkMovement(share: number, { problem, settings }: ReviewContext, prot
   const nodes = settings.nodes?.value ?? problem.nodes;
   if (nodes === undefined || nodes < 2) return NODES_UNKNOWN;
   if (MODULO.test(protocol) === RING.test(protocol))
-    return notChecked('the protocol does not identify a hashing scheme; see plan_partitions');
+    return notChecked('the protocol does not identify a hashing scheme. See plan_partitions');
   const moved = MODULO.test(protocol) ? nodes / (nodes + 1) : 1 / nodes;
   const computed = `about ${formatPercent(Number(moved.toPrecision(2)))} of the keys move when a node joins or leaves`;
   const evidence = 'Karger et al. 1997; plan_partitions measures it';

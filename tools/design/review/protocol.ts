@@ -35,7 +35,7 @@ function checkFaultModel(protocol: string, { faultModel }: ReviewContext): Check
   if (faultModel === 'crash') return [];
   const crashOnly = CRASH_ONLY.test(protocol) && !BYZANTINE_TOLERANT.test(protocol);
   const refutation = {
-    computed: 'this protocol tolerates only crashes; a Byzantine node can violate agreement',
+    computed: 'this protocol tolerates only crashes, and a Byzantine node can violate agreement',
     evidence: 'Byzantine agreement needs quorums that share f+1 nodes, n >= 3f+1 (Castro and Liskov 1999)',
   };
   return [{ path: 'protocol', claim: protocol, refutation: crashOnly ? refutation : undefined }];

@@ -92,7 +92,7 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly QualityRule[
   writable_on_every_side: [
     no(
       COORDINATED,
-      'only a side with a quorum can continue; if both did, they could decide differently',
+      'only a side with a quorum can continue. If both did, they could decide differently',
       'quorums must intersect: 2q > n',
     ),
     yes(INDEPENDENT, 'each replica responds independently', CAP),
@@ -101,7 +101,7 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly QualityRule[
     yes(BYZANTINE_TOLERANT, 'quorums that share f+1 nodes share a correct node', 'Castro and Liskov 1999'),
     no(
       CRASH_ONLY,
-      'it tolerates crashes only; a Byzantine node can violate agreement',
+      'it tolerates crashes only, and a Byzantine node can violate agreement',
       'Byzantine agreement needs n >= 3f+1 and quorums that share f+1 nodes (Castro and Liskov 1999)',
     ),
   ],
@@ -133,7 +133,7 @@ export const QUALITIES: Readonly<Partial<Record<ClaimKind, readonly QualityRule[
   delivers_exactly_once: [
     no(
       undefined,
-      'a sender that gets no response must retry or give up, so messages arrive more than once or not at all; receivers must deduplicate',
+      'a sender that gets no response must retry or give up, so messages arrive more than once or not at all. Receivers must deduplicate',
       'no protocol can agree on a delivery over links that lose messages (Gray 1978, two generals)',
     ),
   ],

@@ -12,7 +12,7 @@ export function refuteTolerance(nodes: number, failures: number, faultModel: Fau
   if (failures <= failureTolerance) return undefined;
   const { nodeCount: needed } = quorumSizes({ faultModel, failureTolerance: failures });
   return {
-    computed: `${plural(nodes, 'node')} tolerate ${failureTolerance}; ${plural(failures, 'failure')} need${failures === 1 ? 's' : ''} ${plural(needed, 'node')}`,
+    computed: `${plural(nodes, 'node')} tolerate ${failureTolerance}, and ${plural(failures, 'failure')} need${failures === 1 ? 's' : ''} ${plural(needed, 'node')}`,
     evidence: explainSizes(nodes, faultModel),
   };
 }

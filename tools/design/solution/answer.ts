@@ -119,7 +119,7 @@ function describeTolerance(
 }
 
 const TRANSACTION_SCOPE = [
-  `If the later steps of a transaction across systems cannot be rejected, such as sending a message, an outbox is enough, but ${outboxCondition()}.`,
+  `If the later steps of a transaction across systems cannot be rejected, such as sending a message, an outbox is enough. That is true ${outboxCondition()}.`,
   text`For existing databases or services, ${call('plan_transaction')} chooses a pattern from your steps.`,
   text`The design below replicates the transaction log, so ${arg('nodes')} counts replicas, not participants.`,
 ];
@@ -134,7 +134,7 @@ const TOOLS: Partial<Record<Requirements['type'], string>> = {
 function describeProductScope(title: string, { type }: Requirements): Text[] {
   const tool = TOOLS[type];
   if (tool === undefined) return [];
-  return [text`This answer covers only the replication of ${title}; ask ${call(tool)} about the ${type} problem.`];
+  return [text`This answer covers only the replication of ${title}. Ask ${call(tool)} about the ${type} problem.`];
 }
 
 /** The design meets the requirement, but the product need not. */

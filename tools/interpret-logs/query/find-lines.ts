@@ -45,7 +45,7 @@ export function findFirstLines(search: Search, hasPatterns: boolean, offset: num
   }
   // A pattern search ends at the first full page, so its total is unknown.
   const total = hasPatterns ? 'matching lines' : `of ${search.candidates} lines`;
-  const counts = hasPatterns ? text`; to count them, add ${arg('query.templates', 'all')}` : '';
+  const counts = hasPatterns ? text`. To count them, add ${arg('query.templates', 'all')}` : '';
   return {
     rows,
     description: `${offset === 0 ? 'The first' : 'The next'} ${limit} ${total}`,
@@ -75,7 +75,7 @@ export function findLinesAround(logs: IndexedLogs, search: Search, around: strin
   const rows = [...new Map(found.map((row) => [row.row, row])).values()].sort(comparePositions);
   const firstDay = formatMoment(all[0]?.timeMs ?? 0, logs.hasYear).split(' ')[0];
   const omitted =
-    all.length > anchors.length ? ` (the last of ${all.length} since ${firstDay}; add a date for another)` : '';
+    all.length > anchors.length ? ` (the last of ${all.length} since ${firstDay}: add a date for another)` : '';
   return {
     rows,
     description: `${plural(rows.length, 'line')} around ${around}${all.length > 1 ? ` on ${plural(anchors.length, 'day')}${omitted}` : ''}`,

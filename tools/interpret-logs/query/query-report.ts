@@ -32,8 +32,8 @@ export function queryReport(
   ownGaps: readonly Text[] = [],
 ): AnsweredLogReport {
   const gaps = [...ownGaps, ...logs.gaps];
-  const more = gaps.length > GAPS_MAX ? `; and ${gaps.length - GAPS_MAX} more` : '';
-  const incomplete = gaps.length === 0 ? '' : text`Incomplete: ${joinText(gaps.slice(0, GAPS_MAX), '; ')}${more}.`;
+  const more = gaps.length > GAPS_MAX ? `Further gaps: ${gaps.length - GAPS_MAX}.` : '';
+  const incomplete = joinText([...gaps.slice(0, GAPS_MAX).map((gap) => text`Incomplete: ${gap}.`), more]);
   const lines = logs.logs.reduce((sum, { rows }) => sum + rows, 0);
   return {
     ...NO_DIAGNOSIS,

@@ -171,6 +171,6 @@ function pitfallsOf(sql: string, logs: IndexedLogs): readonly Text[] {
       : '',
     used.length === 0
       ? ''
-      : text`No ${formatList(used, 'or')} was found in the lines; ${arg('roles')} assigns a field or a pattern.`,
+      : text`No ${formatList(used, 'or')} was found in the lines. ${arg('roles')} assigns a field or a pattern.`,
   ];
 }

@@ -216,7 +216,7 @@ function describeBound({ plan, record, shard }: ServiceResult): [string, ...stri
     passed === 0 ? '' : `, nor in ${isAll ? `all ${passed}` : `${passed} of those`} with one more preemption`;
   return [
     remaining > 0
-      ? `${claim} in the ${count} quick schedules of ${actors}, which have at most one ${nouns} at a request boundary, a conflicting statement, a durable write or an outside call${beyond}.`
+      ? `${claim} in the ${count} quick schedules of ${actors}${beyond}. A quick schedule has at most one ${nouns} at a request boundary, a conflicting statement, a durable write or an outside call.`
       : `${claim} in all ${count} schedules of ${actors} with at most one ${nouns}${beyond}.`,
     remaining > 0 ? `A full search adds at least ${remaining} at the other round trips.` : '',
     plan.isReplicaCountAssumed ? ONE_PROCESS : '',
@@ -239,7 +239,7 @@ function notesOf(record: SearchRecord): Additions {
     ...[...record.notes].map(
       ([reason, violation]) => text`Note, which fails only with ${arg('strict')}: ${describeNote(reason, violation)}.`,
     ),
-    exit?.kind === 'exit' ? `${exit.actor} exited by itself (${exit.reason}), and was restarted; see the log.` : '',
+    exit?.kind === 'exit' ? `${exit.actor} exited by itself (${exit.reason}), and was restarted. See the log.` : '',
     record.missedPolls > 0
       ? `In ${plural(record.missedPolls, 'schedule')}, the heartbeat, empty poll or repeated job that was to get the deviation did not recur.`
       : '',
@@ -252,7 +252,7 @@ function notesOf(record: SearchRecord): Additions {
   ];
   const details = [
     second?.firstIncomplete
-      ? `With one more preemption, ${plural(second.incomplete, 'schedule')} gave no result; in the first, ${describeIncomplete(second.firstIncomplete)}.`
+      ? `With one more preemption, ${plural(second.incomplete, 'schedule')} gave no result. In the first, ${describeIncomplete(second.firstIncomplete)}.`
       : '',
     ...[...restarts].map(
       ([reason, count]) => `The processes restarted for ${plural(count, 'run')}, because ${reason}.`,

@@ -78,7 +78,7 @@ export function riskRequirements(risks: readonly Risk[]): CodedRequirement[] {
         code: 'upgrade/fails_on_rows',
         isMet: false,
         missing: `The migration fails on rows that the old schema permits, at ${names}${evidenceOf(first)}`,
-        remedy: `repair such rows in the migration, or check production with ${own.length > 1 ? 'the queries of this report' : `"${first.query}"`} and ${accept}`,
+        remedy: `repair such rows in the migration. Alternatively, check production with ${own.length > 1 ? 'the queries of this report' : `"${first.query}"`} and ${accept}`,
       };
     if (first.kind === 'untested' || first.isUntested)
       return {
@@ -134,7 +134,7 @@ function evidenceOf({ sql, example, detail, triggers = [] }: Risk): string {
     sql && oneLine(sql, STATEMENT_LENGTH_MAX.sentence),
     values?.join(' became '),
   ].filter(Boolean);
-  return parts.length === 0 ? '' : ` (${parts.join('; ')})`;
+  return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
 }
 
 export function rowRequirement({ rows, plan }: UpgradeRecord): CodedRequirement {

@@ -112,7 +112,7 @@ test('a skipped rotated file does not shift line citations, and the failure is s
 test.each(['logs\\NODE.log', 'NODE.LOG', 'NODE\\etcd.Log'])('a node is named after the file %s', async (pattern) => {
   const files = ['n1', 'n2', 'n3'].map((node) => [`x\\${pattern.replace('NODE', node)}`, example(node)]);
   expect((await run(Object.fromEntries(files))).summary).toMatch(
-    /^Writes stopped.* because n2, the leader, died; n3 took over/,
+    /^Writes stopped.* because n2, the leader, died, after which n3 took over/,
   );
 });
 

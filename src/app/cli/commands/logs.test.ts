@@ -18,7 +18,7 @@ test('reports the cause, the remedy and the evidence for a folder of logs, and r
   const { exitCode, out, err } = await quorate([EXAMPLE, '--svg', svg, '--html', html]);
   expect(exitCode).toBe(1);
   expect(out).toMatch(
-    /^Writes stopped at 2026-11-22 10:20:30 UTC for about 1.4 s because n2, the leader, died; n3 took\sover/,
+    /^Writes stopped at 2026-11-22 10:20:30 UTC for about 1.4 s because n2, the leader, died, after\swhich\sn3\stook\sover/,
   );
   expect(out.indexOf('Do now')).toBeLessThan(out.indexOf('Evidence'));
   expect(out).toMatch(/n1\.log:4\n +2026-11-22 10:20:30\.100000 E \| rafthttp/);

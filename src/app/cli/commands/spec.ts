@@ -246,5 +246,5 @@ function splitAssignment(assignment: string): [name: string, value: string] {
 function repeatedConstants(assignments: readonly string[]): string[] {
   const names = assignments.map((each) => splitAssignment(each)[0]);
   const repeated = new Set(names.filter((name, index) => names.indexOf(name) < index));
-  return [...repeated].map((name) => `--constant ${name} is given more than once; only the last value was used.`);
+  return [...repeated].map((name) => `--constant ${name} is given more than once. Only the last value was used.`);
 }

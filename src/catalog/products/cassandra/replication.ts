@@ -90,7 +90,7 @@ export const replication: Replication = {
   facts: [
     fact(
       SOURCE,
-      'A request waits for the number of replicas that its consistency level names; LOCAL levels count only those in the data center of the coordinator.',
+      'A request waits for the number of replicas that its consistency level names. LOCAL levels count only those in the data center of the coordinator.',
     ),
     fact(SOURCE, 'Timestamps decide which write wins, so clock skew can lose a later write.'),
   ],
@@ -115,7 +115,7 @@ function simulation({ write, read, replication_factor: factor }: SettingValues, 
       read_quorum: requiredReplicas(read, replicas),
       sloppy_quorum: write === 'ANY',
     },
-    differs: `it has one data center with ${replicas} replicas per key, keeps concurrent writes as siblings instead of only the latest, and understates availability because its clients do not avoid failed nodes`,
+    differs: `it has one data center with ${replicas} replicas per key, and keeps concurrent writes as siblings instead of only the latest. It understates availability, because its clients do not avoid failed nodes`,
   };
 }
 
@@ -346,7 +346,7 @@ function dataCenters(members: readonly Member[], settings: SettingValues): DataC
   return fail('input/conflict', {
     message: isKnown
       ? 'different factors per data center are modeled only for LOCAL and EACH levels'
-      : 'the replication map does not match the data centers; Cassandra places no replicas in a data center whose name differs',
+      : 'the replication map does not match the data centers. Cassandra places no replicas in a data center whose name differs',
     path: 'settings.datacenters',
     received: renderReceived(settings.datacenters),
     expected: 'a replication factor for each site, under its exact name',

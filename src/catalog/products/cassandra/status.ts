@@ -65,7 +65,7 @@ export const status: StatusFormat = {
     const unknown = [...factors.keys()].find((name) => !byCenter.has(name));
     if (unknown !== undefined)
       findings.gaps.push(
-        `The keyspace names the data center ${excerpt(unknown)}, which the output lacks; Cassandra places no replicas there.`,
+        `The keyspace names the data center ${excerpt(unknown)}, which the output lacks. Cassandra places no replicas there.`,
       );
     const levelOf = (name: string): string => (given.has(name) ? String(values[name]) : 'LOCAL_QUORUM');
     const levels = { read: levelOf('read'), write: levelOf('write') };
@@ -84,7 +84,7 @@ export const status: StatusFormat = {
         ? `an assumed replication factor of up to ${USUAL_FACTOR}`
         : `replication factor ${[...new Set(shown.values())].join(' or ')} (from Owns)`;
     findings.provisos.push(
-      `The answer is for the worst-placed token range, with reads at ${levels.read}, writes at ${levels.write} and ${factor}; settings can give read, write and replication_factor.`,
+      `The answer is for the worst-placed token range, with reads at ${levels.read}, writes at ${levels.write} and ${factor}. Settings can give read, write and replication_factor.`,
     );
     findings.assumptions.push('Zones are racks. The output is the view of one node. Logins are not covered.');
     // Ownership also adds up without a whole data center, or without a node that owns 100%.
@@ -135,7 +135,7 @@ function reportOwnership(rows: readonly SeenRow[], isFactorGiven: boolean, { gap
     );
   else if (!isFactorGiven)
     gaps.push(
-      `Owns shows ${plural(Math.round(total), 'replica')} across the data centers, as with SimpleStrategy; pass the keyspace's class and replication_factor as settings.`,
+      `Owns shows ${plural(Math.round(total), 'replica')} across the data centers, as with SimpleStrategy. Pass the keyspace's class and replication_factor as settings.`,
     );
 }
 

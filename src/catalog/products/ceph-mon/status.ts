@@ -47,7 +47,7 @@ export const status: StatusFormat = {
     const captures = readMonitors(sources);
     const [monitors] = captures;
     if (monitors === undefined) return undefined;
-    if (captures.length > 1) findings.gaps.push('The input has several outputs of ceph status; pass one.');
+    if (captures.length > 1) findings.gaps.push('The input has several outputs of ceph status. Pass one.');
     const unused: Damage[] = [];
     addMonitors(monitors, findings, unused);
     findings.nodes.push({ name: 'osd.*', role: 'OSDs', state: 'unknown', isPlaceholder: true });
@@ -57,13 +57,13 @@ export const status: StatusFormat = {
       findings.groups.push(groupNamed('paused pools', 0, [stopped(['stops_reads'])]));
     const [failure] = matchingLines(sources, NOT_MODELED);
     if (failure !== undefined)
-      findings.gaps.push(`Ceph reports "${excerpt(failure.text.trim())}"; see ceph health detail.`);
+      findings.gaps.push(`Ceph reports "${excerpt(failure.text.trim())}". See ceph health detail.`);
     addPlacementGroups(sources, findings, unused);
     findings.headlines.push(...quoteHealthChecks(sources));
     readLines(sources, OTHER_LINE, () => true);
     for (const { line } of captures) readOtherSections(line);
     findings.scopes.push({ covered: 'the monitor quorum' });
-    findings.caveats.push('Losses and restarts cover only the monitors; for OSDs, run ceph osd ok-to-stop.');
+    findings.caveats.push('Losses and restarts cover only the monitors. For OSDs, run ceph osd ok-to-stop.');
     // The output names no OSD.
     return { unused, unproven: [LISTED_NODES] };
   },
@@ -152,9 +152,9 @@ function addPlacementGroups(sources: readonly Source[], findings: Findings, unus
   if (osds.up === 0) findings.groups.push(groupNamed('storage', 0, [stopped(STOPS)]));
   if (osds.all === 0) findings.headlines.push('The cluster has no OSDs, so no PG can become active.');
   else if (osds.up < osds.all)
-    findings.headlines.push(`OSDs down: ${osds.all - osds.up} of ${osds.all}; see ceph osd tree.`);
+    findings.headlines.push(`OSDs down: ${osds.all - osds.up} of ${osds.all}. See ceph osd tree.`);
   else if (osds.in < osds.all)
-    findings.headlines.push(`OSDs out, and so given no data: ${osds.all - osds.in} of ${osds.all}; see ceph osd tree.`);
+    findings.headlines.push(`OSDs out, and so given no data: ${osds.all - osds.in} of ${osds.all}. See ceph osd tree.`);
   else if (isUndersized) findings.headlines.push(`PGs are undersized with ${plural(osds.up, 'OSD')} up and none down.`);
 }
 

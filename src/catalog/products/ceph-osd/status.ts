@@ -57,7 +57,7 @@ export const status: StatusFormat = {
     });
     if (domains.length < minSize && findings.groups.some(({ kind }) => kind.includes(' active+'))) {
       findings.gaps.push(
-        `ceph status shows active PGs, which size ${size} and failure_domain ${type} would not allow; pass the pool's size, min_size and failure_domain as settings.`,
+        `ceph status shows active PGs, which size ${size} and failure_domain ${type} would not allow. Pass the pool's size, min_size and failure_domain as settings.`,
       );
       return account;
     }
@@ -67,12 +67,12 @@ export const status: StatusFormat = {
     ]);
     findings.groups.push({ ...group, missingReplicas: group.missingReplicas + size - placement.replicas });
     findings.provisos.push(
-      `The answer is for one pool over all OSDs with size ${size}, min_size ${minSize} and failure_domain ${type}, whose PGs were clean before the outage; settings can change these.`,
+      `The answer is for one pool over all OSDs with size ${size}, min_size ${minSize} and failure_domain ${type}, whose PGs were clean before the outage. Settings can change these.`,
     );
     findings.headlines.push(...explainOsds(members, size, type));
     if (active.length < members.length)
       findings.gaps.push(
-        'Some OSDs are out, and the tree does not show whether their data has moved; check ceph status for degraded PGs.',
+        'Some OSDs are out, and the tree does not show whether their data has moved. Check ceph status for degraded PGs.',
       );
     findings.caveats.push('The PG states are not covered: confirm with ceph osd ok-to-stop before you stop an OSD.');
     return account;

@@ -56,7 +56,7 @@ export const clickhouse: Product = {
     rules,
     readBehavior: fact(
       SOURCE,
-      'Replication is asynchronous, so a read on another replica can be stale. Reads see every acknowledged insert if insert_quorum is the number of replicas. A smaller quorum must be at least 2, and needs insert_quorum_parallel=0 and select_sequential_consistency=1; a replica that lags then rejects the read.',
+      'Replication is asynchronous, so a read on another replica can be stale. Reads see every acknowledged insert if insert_quorum is the number of replicas. A smaller quorum must be at least 2, and needs insert_quorum_parallel=0 and select_sequential_consistency=1. A replica that lags then rejects the read.',
     ),
     facts: [fact(SOURCE, 'An insert into a replicated table succeeds once insert_quorum replicas have stored it.')],
   },

@@ -47,7 +47,7 @@ export const replication: Replication = {
         required > 0
           ? 'If the primary fails together with the standbys that acknowledged a commit, the promoted replica lacks that commit.'
           : isLegacy || number > 0
-            ? `With ${isLegacy ? 'minSyncReplicas' : 'dataDurability: preferred'}, the operator lowers the number of synchronous standbys when too few are ready, and a later failover can lose commits; synchronous.number with dataDurability: required blocks writes instead.`
+            ? `With ${isLegacy ? 'minSyncReplicas' : 'dataDurability: preferred'}, the operator lowers the number of synchronous standbys when too few are ready, and a later failover can lose commits. synchronous.number with dataDurability: required blocks writes instead.`
             : 'Replication is asynchronous: a failover may lose the last commits.',
       ],
       assumes: ['The operator and the Kubernetes API stay available.'],

@@ -31,7 +31,7 @@ sources:
     url: https://www.cockroachlabs.com/docs/stable/cockroach-node
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old nodes, or restore a backup if they are permanently lost; only without a backup, let a surviving replica of each range that lost its quorum continue alone.
+    summary: Start the old nodes, or restore a backup if they are permanently lost. Only without a backup, let a surviving replica of each range that lost its quorum continue alone.
     sources: [recover]
     dataLoss: None if the old nodes start. Otherwise transactions may be lost or partially applied, and indexes may be inconsistent with their tables; restoring a backup is usually better.
     preconditions:
@@ -85,7 +85,7 @@ runbooks:
         expect: Loss of quorum recovery is complete
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the node if its disk is intact. Otherwise start a new node and decommission the dead one; ranges that still have a majority are re-replicated automatically.
+    summary: Restart the node if its disk is intact. Otherwise start a new node and decommission the dead one. Ranges that still have a majority are re-replicated automatically.
     sources: [node]
     dataLoss: None if a majority of each range's replicas is up.
     preconditions:

@@ -39,7 +39,7 @@ export const replication: Replication = {
           : []),
         ...(isLimitedBySystem || requested > members.length
           ? []
-          : ['More nodes do not tolerate more simultaneous failures; a higher num_replicas does.']),
+          : ['More nodes do not tolerate more simultaneous failures. A higher num_replicas does.']),
       ],
       assumes: ['The failures overlap, so no dead node is replaced in between.'],
     };
@@ -55,7 +55,7 @@ export const replication: Replication = {
   facts: [
     fact(
       'https://www.cockroachlabs.com/docs/stable/configure-replication-zones',
-      'A range has num_replicas replicas, 3 by default; important system ranges have 5.',
+      'A range has num_replicas replicas, 3 by default. Important system ranges have 5.',
     ),
   ],
 };

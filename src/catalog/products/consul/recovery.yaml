@@ -32,7 +32,7 @@ sources:
     url: https://developer.hashicorp.com/consul/tutorials/datacenter-operations/recovery-outage
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority; if it is permanently lost, give every surviving server the same list of survivors as raft/peers.json, and start them together.
+    summary: Start the old majority. If it is permanently lost, give every surviving server the same list of survivors as raft/peers.json, and start them together.
     sources: [outage]
     dataLoss: None if the old majority starts. Otherwise writes that the lost servers committed and no survivor has. Uncommitted entries may become committed.
     preconditions:
@@ -80,7 +80,7 @@ runbooks:
       - use: write
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the server if its disk is intact; otherwise start a new, empty server in its place, and remove the old one from the peers if it is still listed.
+    summary: Restart the server if its disk is intact. Otherwise start a new, empty server in its place, and remove the old one from the peers if it is still listed.
     sources: [outage]
     dataLoss: None while a majority is up.
     preconditions:

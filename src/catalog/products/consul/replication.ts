@@ -37,7 +37,7 @@ export const replication: Replication = {
   }),
   readBehavior: ({ consistency }) =>
     consistency === 'consistent'
-      ? fact(SOURCE, 'Each HTTP read must request the consistent mode; DNS queries use the stale mode by default.')
+      ? fact(SOURCE, 'Each HTTP read must request the consistent mode. DNS queries use the stale mode by default.')
       : undefined,
   simulation: ({ consistency }) => ({
     protocol: 'raft',

@@ -29,7 +29,7 @@ export const corosync: Product = {
     facts: [
       fact(
         'https://manpages.debian.org/stable/corosync/votequorum.5.en.html',
-        'A partition is quorate with a majority of the votes; two_node sets the quorum to 1.',
+        'A partition is quorate with a majority of the votes. two_node sets the quorum to 1.',
       ),
     ],
   },
@@ -38,7 +38,7 @@ export const corosync: Product = {
     {
       fact: fact(
         'https://manpages.debian.org/bookworm/corosync/corosync.conf.5.en.html',
-        'Corosync 3.1 declares a token loss after token (3000 ms; 1000 ms in older releases, which was too short for busy hosts) plus token_coefficient (650 ms) for each node beyond two, and can then wait for consensus (1.2 × that) before it forms a new membership.',
+        'Corosync 3.1 declares a token loss after token (3000 ms) plus token_coefficient (650 ms) for each node beyond two. It can then wait for consensus (1.2 × that) before it forms a new membership. In older releases, token is 1000 ms, which was too short for busy hosts.',
       ),
     },
   ],
@@ -66,7 +66,7 @@ function rules(members: readonly Member[], { two_node: isTwoNode, qdevice }: Set
     servesStaleReads: true,
     remarks: [
       needsOne &&
-        'With two_node, both sides of a partition keep the quorum, so only fencing prevents split brain; after a full restart, wait_for_all needs both nodes.',
+        'With two_node, both sides of a partition keep the quorum, so only fencing prevents split brain. After a full restart, wait_for_all needs both nodes.',
       hasDevice &&
         deviceVotes > 1 &&
         `With an odd number of nodes, the QDevice is assumed to have ${deviceVotes} votes (lms), so no node may fail while it is down.`,

@@ -22,7 +22,7 @@ sources:
     url: https://docs.docker.com/engine/swarm/admin_guide/
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority of managers; if it is permanently lost, make one survivor the only manager, and promote other nodes.
+    summary: Start the old majority of managers. If it is permanently lost, make one survivor the only manager, and promote other nodes.
     sources: [admin]
     dataLoss: None if the old majority starts. Otherwise changes to services, secrets and configs that {{survivor.name}} had not received. Containers keep running.
     preconditions:

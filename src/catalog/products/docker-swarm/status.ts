@@ -56,7 +56,7 @@ export const status: StatusFormat = {
       return manager === undefined ? [] : [{ ...plainMember(index, name), state, isLeader }];
     });
     if (managers.filter(({ isLeader }) => isLeader).length !== 1)
-      findings.gaps.push('The managers do not have exactly one leader; pass one complete capture of one swarm.');
+      findings.gaps.push('The managers do not have exactly one leader. Pass one complete capture of one swarm.');
     findings.scopes.push({ covered: 'the manager quorum' });
     findings.assumptions.push('Services and their tasks are not covered.');
     if (managers.length > 0)

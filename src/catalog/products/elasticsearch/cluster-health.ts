@@ -10,7 +10,7 @@ import { STOPS, stopped } from '../voting.ts';
 
 export const HEALTH_SIGNATURE = /"number_of_data_nodes"\s*:/;
 
-const RED = 'Red means that a primary shard is not active; the other shards still serve requests.';
+const RED = 'Red means that a primary shard is not active. The other shards still serve requests.';
 const YELLOW = 'Yellow means that every primary is active, but a replica is not';
 /** OpenSearch adds the column discovered_cluster_manager. */
 const HEALTH_ROW =
@@ -106,6 +106,6 @@ function explainColor(color: string, dataNodes: number): string[] {
   return [
     dataNodes === 1
       ? 'Yellow is expected with 1 data node, because a replica is never placed with its primary.'
-      : `${YELLOW}; ${plural(dataNodes, 'data node')} allow a number_of_replicas of at most ${Math.max(0, dataNodes - 1)}.`,
+      : `${YELLOW}. ${plural(dataNodes, 'data node')} allow a number_of_replicas of at most ${Math.max(0, dataNodes - 1)}.`,
   ];
 }

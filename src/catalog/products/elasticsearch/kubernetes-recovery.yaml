@@ -97,7 +97,7 @@ runbooks:
         danger: Check each dangling index before you import or use it.
   - scenario: member-lost
     deployments: [kubernetes]
-    summary: If the volume is intact, delete only the pod. Otherwise recreate each lost pod with an empty volume; missing replicas are rebuilt automatically.
+    summary: If the volume is intact, delete only the pod. Otherwise recreate each lost pod with an empty volume. Missing replicas are rebuilt automatically.
     sources: [discovery]
     dataLoss: None if every index has a replica on another node.
     preconditions:

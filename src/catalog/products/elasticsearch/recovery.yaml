@@ -50,7 +50,7 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the old majority. If it is permanently lost, restore a snapshot into a new cluster; only without one, bootstrap a new cluster from the master-eligible node with the newest cluster state, and let the others join it.
+    summary: Start the old majority. If it is permanently lost, restore a snapshot into a new cluster. Only without one, bootstrap a new cluster from the master-eligible node with the newest cluster state, and let the others join it.
     sources: [node-tool]
     dataLoss: None if the old majority starts. Otherwise unbounded; the cluster state may be stale, and indices may have lost documents or be inconsistent, even if every command succeeds.
     preconditions:
@@ -107,7 +107,7 @@ runbooks:
   - scenario: member-lost
     deployments: [systemd, docker-compose]
     replacesNode: true
-    summary: Restart the node if its disk is intact. Otherwise start a new, empty node with the same cluster name and seed hosts; missing replicas are rebuilt automatically.
+    summary: Restart the node if its disk is intact. Otherwise start a new, empty node with the same cluster name and seed hosts. Missing replicas are rebuilt automatically.
     sources: [discovery]
     dataLoss: None if every index has a replica on another node.
     preconditions:
@@ -165,7 +165,7 @@ runbooks:
         expect: '{}'
   - scenario: shards-unavailable
     deployments: [systemd, docker-compose]
-    summary: Red shards have no copy that can become primary. Retry failed allocations, and start the nodes that hold a copy; only then use a stale copy.
+    summary: Red shards have no copy that can become primary. Retry failed allocations, and start the nodes that hold a copy. Only then use a stale copy.
     sources: [reroute]
     dataLoss: None if an in-sync copy comes back. Otherwise all writes to the shard since the stale copy fell out of sync.
     preconditions:

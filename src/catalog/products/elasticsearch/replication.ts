@@ -108,7 +108,7 @@ export function masterQuorumRemarks(members: readonly Member[], settings: Settin
     needed < majority
       ? 'allows split brain, because both sides of a partition can elect a master'
       : 'tolerates fewer failures than a majority';
-  return [`${MINIMUM_MASTERS}: ${needed} ${risk}; set it to ${majority}. Elasticsearch 7 and later do not use it.`];
+  return [`${MINIMUM_MASTERS}: ${needed} ${risk}. Set it to ${majority}. Elasticsearch 7 and later do not use it.`];
 }
 
 export function shardConditions(started: readonly number[], copies: number, settings: SettingValues): Condition[] {
@@ -181,7 +181,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       'A node without a role is master-eligible and holds data.',
       ...(masters % 2 === 0 && settings[MINIMUM_MASTERS] === 0
         ? [
-            'Elasticsearch leaves one of an even number of master-eligible nodes out of the voting configuration; the answer is for the worst choice.',
+            'Elasticsearch leaves one of an even number of master-eligible nodes out of the voting configuration. The answer is for the worst choice.',
           ]
         : []),
     ],

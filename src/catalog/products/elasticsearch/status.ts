@@ -144,7 +144,7 @@ function reportUnseenMasters(
   if (isComplete) scopes.push({ covered: 'the shards' });
   unseenQuorums.push('_cat/nodes');
   caveats.push(
-    `The master quorum is not covered; add _cat/nodes. If these are the master-eligible nodes, ${unseenQuorumAdvice(nodeCount)}.`,
+    `The master quorum is not covered. Add _cat/nodes. If these are the master-eligible nodes, ${unseenQuorumAdvice(nodeCount)}.`,
   );
 }
 
@@ -176,10 +176,10 @@ function addShards(
 
 function reportUnplaced(hasState: boolean, hasNodes: boolean, { scopes, caveats }: Findings): void {
   const covered = 'the master quorum';
-  if (hasNodes) scopes.push(hasState ? { covered } : { covered, gap: 'The output shows no shards; add _cat/shards.' });
+  if (hasNodes) scopes.push(hasState ? { covered } : { covered, gap: 'The output shows no shards. Add _cat/shards.' });
   if (hasState)
     caveats.push(
-      `The output does not show where shards are; for losses and restarts, add _cat/shards with its default columns${hasNodes ? '' : ', and _cat/nodes'}.`,
+      `The output does not show where shards are. For losses and restarts, add _cat/shards with its default columns${hasNodes ? '' : ', and _cat/nodes'}.`,
     );
 }
 
@@ -209,7 +209,7 @@ function reportCoverage(
     activeShards !== active && matchingLines(sources, /_cat\/shards\/[\w.]/).length > 0 && 'The request names an index',
   ];
   const sign = signs.find((each) => each !== false);
-  const gap = sign === undefined ? undefined : `${sign}; pass _cat/shards for all indices.`;
+  const gap = sign === undefined ? undefined : `${sign}. Pass _cat/shards for all indices.`;
   if (gap === undefined && activeShards === active) return true;
   // A scope permits claims about losses within it, which need the node of each copy.
   if (copies.some(({ node }) => node !== undefined)) findings.scopes.push({ covered, ...defined({ gap }) });
@@ -221,8 +221,8 @@ function explainUnassigned(copies: readonly Copy[]): string[] {
   if (copies.every(({ isAssigned }) => isAssigned)) return [];
   const kind = copies.some(({ isPrimary, isActive }) => isPrimary && !isActive)
     ? 'A primary is not active (red)'
-    : 'Replicas are unassigned (yellow); each copy of a shard needs its own data node';
-  return [`${kind}; GET _cluster/allocation/explain gives the reason.`];
+    : 'Replicas are unassigned (yellow). Each copy of a shard needs its own data node';
+  return [`${kind}. GET _cluster/allocation/explain gives the reason.`];
 }
 
 function readCopies(sources: readonly Source[], unused: Damage[]): Copy[] {

@@ -29,7 +29,7 @@ export const VALIDITY_PERIOD: Explanation = {
 export const ALREADY_BOOTSTRAPPED: Explanation = {
   mode: 'membership_mistake',
   cause: 'started without data, but the cluster already knows it as a member',
-  remedy: 'Mount its original data; if that is gone, remove the member, add it again, and join the existing cluster',
+  remedy: 'Mount its original data. If that is gone, remove the member, add it again, and join the existing cluster',
 };
 
 export const REMOVED: Explanation = {
@@ -89,7 +89,7 @@ export const CORRUPT_BACKEND: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its database file is corrupt or older than its last snapshot',
-  remedy: 'Back up its data; then replace the member if the others have a quorum, or else restore a snapshot',
+  remedy: 'Back up its data. Then replace the member if the others have a quorum, or else restore a snapshot',
 };
 
 export const WAL_CHECKSUM: Explanation = {

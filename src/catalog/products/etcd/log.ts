@@ -23,7 +23,7 @@ export const log: LogLines = {
     // Measured: with pre-vote, no rejoining member deposed the leader (bench/outages).
     rejoin: 'Enable --pre-vote on every member (etcd 3.4 or later), and find why that member lost contact',
     // https://talos.dev/v1.7/advanced/etcd-maintenance
-    NOSPACE: 'Compact the history and defragment each member, or raise the quota; then disarm the alarm',
+    NOSPACE: 'Compact the history and defragment each member, or raise the quota. Then disarm the alarm',
   },
   rows: [
     ['process_started', 'etcd Version:'],

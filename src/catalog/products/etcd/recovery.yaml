@@ -171,7 +171,7 @@ sources:
     url: https://docs.rke2.io/backup_restore
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority if its disks are intact; otherwise restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
+    summary: Start the old majority if its disks are intact. Otherwise restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
     sources: [recovery]
     dataLoss: None if the old majority starts. Otherwise writes that it acknowledged and {{survivor.name}} had not received; leases and watches are restarted.
     preconditions:
@@ -237,7 +237,7 @@ runbooks:
       - use: write
   - scenario: quorum-lost
     deployments: [docker-compose]
-    summary: Start the old majority if its volumes are intact; otherwise restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
+    summary: Start the old majority if its volumes are intact. Otherwise restore all members from one snapshot of the most up-to-date survivor, as a new cluster.
     sources: [recovery]
     dataLoss: None if the old majority starts. Otherwise writes that it acknowledged and {{survivor.name}} had not received; leases and watches are restarted.
     preconditions:
@@ -263,7 +263,7 @@ runbooks:
       - use: write
   - scenario: quorum-lost
     deployments: [kubeadm]
-    summary: Start the old majority of control plane nodes if their disks are intact; otherwise restore the survivor as a single-member cluster, and join new control plane nodes to it.
+    summary: Start the old majority of control plane nodes if their disks are intact. Otherwise restore the survivor as a single-member cluster, and join new control plane nodes to it.
     sources: [recovery, kubeadm]
     dataLoss: None if the old majority starts. Otherwise API server writes that {{survivor.name}} had not received. Pods keep running meanwhile.
     preconditions:
@@ -339,7 +339,7 @@ runbooks:
         danger: None; it creates a token that expires.
   - scenario: quorum-lost
     deployments: [k3s]
-    summary: Start the old majority of servers if their disks are intact; otherwise reset one server to a single-member cluster, and rejoin the others.
+    summary: Start the old majority of servers if their disks are intact. Otherwise reset one server to a single-member cluster, and rejoin the others.
     sources: [k3s, rke2]
     dataLoss: None if the old majority starts. Otherwise writes on the lost servers that {{survivor.name}} had not received.
     preconditions:
@@ -384,7 +384,7 @@ runbooks:
         danger: Its configuration must name {{survivor.name}} as server, and have the same token.
   - scenario: all-down
     deployments: [k3s]
-    summary: Start all servers; only if their databases are lost or corrupt, restore a snapshot on one, and rejoin the others.
+    summary: Start all servers. Only if their databases are lost or corrupt, restore a snapshot on one, and rejoin the others.
     sources: [k3s, rke2]
     dataLoss: None if the servers start. Otherwise everything since the snapshot; by default one is taken every twelve hours.
     preconditions:
@@ -432,7 +432,7 @@ runbooks:
   - scenario: member-lost
     deployments: [k3s]
     replacesNode: true
-    summary: Restart the server; if it is permanently lost, delete its node, which also removes its etcd member, and join an empty server.
+    summary: Restart the server. If it is permanently lost, delete its node, which also removes its etcd member, and join an empty server.
     sources: [k3s-members, k3s]
     dataLoss: None while a majority is up.
     preconditions:
@@ -484,7 +484,7 @@ runbooks:
         inTurn: true
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the member if its disk is intact and it is still in the member list; otherwise remove the old identity if it is listed, then add a new, empty member as a learner, and promote it when it has caught up.
+    summary: Restart the member if its disk is intact and it is still in the member list. Otherwise remove the old identity if it is listed. Then add a new, empty member as a learner, and promote it when it has caught up.
     sources: [reconfiguration]
     dataLoss: None while a majority is up.
     preconditions:
@@ -577,7 +577,7 @@ runbooks:
   - scenario: member-lost
     deployments: [kubeadm]
     replacesNode: true
-    summary: Boot the node if its disk is intact and it is still an etcd member; otherwise remove its etcd member first, then the node, and join a new control plane node.
+    summary: Boot the node if its disk is intact and it is still an etcd member. Otherwise remove its etcd member first, then the node, and join a new control plane node.
     sources: [reconfiguration, kubeadm]
     dataLoss: None while a majority is up.
     preconditions:

@@ -83,7 +83,7 @@ export const status: StatusFormat = {
     const failing = [...statuses.values()].find((each) => each.errors !== '');
     if (failing !== undefined && !KNOWN_ERROR.test(errors.join(' ')))
       findings.gaps.push(
-        `${excerpt(failing.endpoint)} reports "${excerpt(failing.errors)}"; resolve that and capture again.`,
+        `${excerpt(failing.endpoint)} reports "${excerpt(failing.errors)}". Resolve that and capture again.`,
       );
     if (listed.size === 0) return { unused, unproven: [{ confirmWith: 'etcdctl member list' }] };
     // A plain row can lose its errors unnoticed, and two plain lists can lack the same members.
@@ -107,12 +107,12 @@ function addCluster(listed: readonly EtcdMember[], observations: Observations, f
   // Terms and indices of different clusters are not comparable, so no quorum is computed.
   if (leaders.length > 1) {
     findings.gaps.push(
-      'Several members report that they lead. In one capture, this usually means separate clusters that each accept writes (split brain); compare etcdctl member list on each.',
+      'Several members report that they lead. In one capture, this usually means separate clusters that each accept writes (split brain). Compare etcdctl member list on each.',
     );
     return;
   }
   if (listed.length > 0 && all.length > listed.length)
-    findings.gaps.push('An endpoint is not in the member list; pass complete output of one cluster.');
+    findings.gaps.push('An endpoint is not in the member list. Pass complete output of one cluster.');
   // A healthy endpoint has committed a proposal, so a majority is up even if these endpoints do not form one.
   const hidesMajority =
     [...observations.health.values()].includes(true) &&
@@ -122,24 +122,24 @@ function addCluster(listed: readonly EtcdMember[], observations: Observations, f
     (all.length === 1 || hidesMajority || (leaders.length === 0 && all.length === statuses.length))
   ) {
     findings.gaps.push(
-      'The endpoints may be only some of the members; add etcdctl member list, and run endpoint status with --cluster.',
+      'The endpoints may be only some of the members. Add etcdctl member list, and run endpoint status with --cluster.',
     );
     return;
   }
   if (listed.length === 0) findings.assumptions.push('The listed endpoints are all members of the cluster.');
   if (all.some(({ id }, at) => members[at]?.state === 'unknown' && !observations.statuses.has(id)))
-    findings.warnings.push('Some members have no status; add etcdctl endpoint status --cluster.');
+    findings.warnings.push('Some members have no status. Add etcdctl endpoint status --cluster.');
   const unstarted = listed.filter(({ isStarted, isLearner }) => !isStarted && !isLearner).length;
   if (unstarted > 0)
     findings.headlines.push(
-      `The quorum includes ${plural(unstarted, 'unstarted member')}; member remove also needs a quorum, so start an added member before any other change.`,
+      `The quorum includes ${plural(unstarted, 'unstarted member')}. Member remove also needs a quorum, so start an added member before any other change.`,
     );
   if (
     leaders.length > 0 &&
     voters(members).filter(({ state }) => state !== 'down').length < majorityOf(voters(members).length)
   ) {
     findings.gaps.push(
-      'A member leads although most did not answer. They may be unreachable only for this client; check their client URLs and capture again.',
+      'A member leads although most did not answer. They may be unreachable only for this client. Check their client URLs and capture again.',
     );
     return;
   }
@@ -193,7 +193,7 @@ function reportHiddenAlarm(statuses: readonly EndpointStatus[], errors: readonly
   const large = statuses.find(({ uncheckedBytes = 0 }) => uncheckedBytes >= DEFAULT_QUOTA_BYTES);
   if (large === undefined || errors.some((text) => text.includes('alarm:'))) return;
   gaps.push(
-    `The database of ${excerpt(withoutScheme(large.endpoint))} is near or above the default quota of 2 GiB, and this output shows no alarms; add etcdctl alarm list.`,
+    `The database of ${excerpt(withoutScheme(large.endpoint))} is near or above the default quota of 2 GiB, and this output shows no alarms. Add etcdctl alarm list.`,
   );
 }
 

@@ -22,7 +22,7 @@ export const galera: Product = {
     {
       fact: fact(
         'https://galeracluster.com/library/kb/wan-replication.html',
-        'Galera evicts a silent node after evs.suspect_timeout (5 s) if all others agree, and otherwise after evs.inactive_timeout (15 s); commits stall until then. The remaining nodes need a majority, so two nodes need an arbitrator. For a WAN, its manual suggests evs.keepalive_period=PT3S, evs.suspect_timeout=PT30S, evs.inactive_timeout=PT1M and evs.install_timeout=PT1M in wsrep_provider_options.',
+        'Galera evicts a silent node after evs.suspect_timeout (5 s) if all others agree, and otherwise after evs.inactive_timeout (15 s). Commits stall until then. The remaining nodes need a majority, so two nodes need an arbitrator. For a WAN, its manual suggests evs.keepalive_period=PT3S, evs.suspect_timeout=PT30S, evs.inactive_timeout=PT1M and evs.install_timeout=PT1M in wsrep_provider_options.',
       ),
     },
   ],

@@ -6,7 +6,7 @@ export const NO_PRIMARY_VIEW: Explanation = {
   cause: 'found no primary component to join',
   isAmbiguous: true,
   safetyCheck:
-    'whether any node has wsrep_cluster_status=Primary; if not, which node has the highest seqno, because only that one may be bootstrapped',
+    'whether any node has wsrep_cluster_status=Primary. If not, check which node has the highest seqno, because only that one may be bootstrapped',
 };
 
 export const IGNORED_SPLIT_BRAIN: Explanation = {

@@ -85,7 +85,7 @@ sources:
     url: https://galeracluster.com/library/documentation/state-transfer.html
 runbooks:
   - scenario: all-down
-    summary: Find the node with the highest sequence number, back up every node, and start them all; after a power failure they re-form the cluster automatically. If they do not, bootstrap from that node.
+    summary: Find the node with the highest sequence number, back up every node, and start them all. After a power failure they re-form the cluster automatically. If they do not, bootstrap from that node.
     sources: [pc-recovery, restart]
     dataLoss: None if the cluster re-forms, or {{survivor.name}} has the highest sequence number. Otherwise transactions that exist only on a node with a higher number.
     preconditions:
@@ -149,7 +149,7 @@ runbooks:
         waitSeconds: 600
   - scenario: all-down
     deployments: [docker-compose]
-    summary: Find the newest copy, back up every node, and start them all; after a crash they re-form the cluster automatically. After a clean stop, one node must be bootstrapped, and the method depends on the image.
+    summary: Find the newest copy, back up every node, and start them all. After a crash they re-form the cluster automatically. After a clean stop, one node must be bootstrapped, and the method depends on the image.
     sources: [pc-recovery, restart]
     dataLoss: None if the cluster re-forms.
     preconditions:
@@ -257,7 +257,7 @@ runbooks:
         danger: Pods are restarted one by one. Keep podManagementPolicy Parallel in your own values, because an upgrade cannot change it.
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the lost nodes; if they are permanently lost, make the most up-to-date survivor the primary component.
+    summary: Start the lost nodes. If they are permanently lost, make the most up-to-date survivor the primary component.
     sources: [quorum]
     dataLoss: None if the lost nodes start. Otherwise transactions that they committed and {{survivor.name}} had not received; with Galera's certification, these are only the most recent ones.
     preconditions:
@@ -307,7 +307,7 @@ runbooks:
       - *all_in
   - scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: Restart the node; it catches up from another node by incremental or full state transfer.
+    summary: Restart the node. It catches up from another node by incremental or full state transfer.
     sources: [state-transfer]
     dataLoss: None; the others have every committed transaction.
     preconditions:

@@ -44,7 +44,7 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Bring back enough of the old members with their data; only if they are permanently lost, rebuild from the most up-to-date survivor.
+    summary: Bring back enough of the old members with their data. Only if they are permanently lost, rebuild from the most up-to-date survivor.
     sources: [raft-dissertation, systemctl]
     dataLoss: None if a majority comes back with its disks. Otherwise writes that the lost members acknowledged and the survivor had not received.
     preconditions:
@@ -61,7 +61,7 @@ runbooks:
           are needed, and they can lose data; find the newest copy and back it up first
   - scenario: all-down
     deployments: [systemd, docker-compose]
-    summary: Back up all members, and start those that have their data; then wait for crash recovery and for a leader.
+    summary: Back up all members, and start those that have their data. Then wait for crash recovery and for a leader.
     sources: [raft-dissertation, systemctl]
     dataLoss: None if the disks are intact and writes were persisted before they were acknowledged.
     preconditions:
@@ -76,7 +76,7 @@ runbooks:
       - *wait
   - scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: Restart the member if it still has its data; otherwise remove its identity first, then add a new, empty member.
+    summary: Restart the member if it still has its data. Otherwise remove its identity first, then add a new, empty member.
     sources: [raft-dissertation, systemctl]
     dataLoss: None while a majority is up.
     preconditions:
@@ -183,7 +183,7 @@ runbooks:
         for: affected
         danger: The resync adds load to the source node.
   - scenario: disk-full
-    summary: Free up space or grow the disk; remove data only with the product's own commands, and never delete its log files manually.
+    summary: Free up space or grow the disk. Remove data only with the product's own commands, and never delete its log files manually.
     sources: [raft-dissertation, systemctl]
     dataLoss: None, as long as nothing in the data directory is deleted manually.
     preconditions:
@@ -241,7 +241,7 @@ runbooks:
         starts: own-data
         inTurn: true
   - scenario: partition
-    summary: Find and repair the failed link, and verify that the nodes rejoin; if both sides accepted writes, the scenario is split-brain.
+    summary: Find and repair the failed link, and verify that the nodes rejoin. If both sides accepted writes, the scenario is split-brain.
     sources: [raft-dissertation]
     dataLoss: None in a quorum-based system. If both sides accept writes, one side's writes may be lost or conflict; see split-brain.
     preconditions:
@@ -267,7 +267,7 @@ runbooks:
         command: '{{status}}'
         expect: '{{status_shows}}'
   - scenario: leader-unstable
-    summary: Look for packet loss and disk stalls, and fix those first; increase the election timeout only if the delays remain.
+    summary: Look for packet loss and disk stalls, and fix those first. Increase the election timeout only if the delays remain.
     sources: [raft-dissertation, systemctl]
     dataLoss: None from elections alone, in a quorum-based system.
     preconditions:
@@ -318,7 +318,7 @@ runbooks:
         starts: own-data
         inTurn: true
   - scenario: transaction-blocked
-    summary: Find the lock holder or coordinator; take the outcome from the coordinator's log, and never guess.
+    summary: Find the lock holder or coordinator. Take the outcome from the coordinator's log, and never guess.
     sources: [gray]
     dataLoss: None if the outcome comes from the coordinator's log. Guessing it violates atomicity.
     preconditions:
@@ -360,7 +360,7 @@ runbooks:
         starts: own-data
         inTurn: true
   - scenario: addresses-changed
-    summary: Restore the nodes' old names or addresses, or configure each node with the new ones; the data is unchanged.
+    summary: Restore the nodes' old names or addresses, or configure each node with the new ones. The data is unchanged.
     sources: [systemctl]
     dataLoss: None.
     preconditions:
@@ -385,7 +385,7 @@ runbooks:
         starts: own-data
         inTurn: true
   - scenario: cluster-id-mismatch
-    summary: A node whose disk belongs to another cluster is rejected; look for the correct disk before you consider wiping this one.
+    summary: A node whose disk belongs to another cluster is rejected. Look for the correct disk before you consider wiping this one.
     sources: [systemctl]
     dataLoss: None while the disk is kept.
     preconditions:
@@ -406,7 +406,7 @@ runbooks:
         command: '{{has_data}} && {{start}}'
   - scenario: shards-unavailable
     deployments: [systemd, docker-compose]
-    summary: Start the nodes that hold a replica of the missing shards; only if all of them are permanently lost, restore from a backup.
+    summary: Start the nodes that hold a replica of the missing shards. Only if all of them are permanently lost, restore from a backup.
     sources: [systemctl]
     dataLoss: None if an in-sync replica comes back.
     preconditions:

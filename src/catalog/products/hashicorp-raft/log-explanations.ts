@@ -63,5 +63,5 @@ export const REJOIN_AGE: Explanation = {
   cause: 'refused to start, because its last recorded activity is older than server_rejoin_age_max',
   isAmbiguous: true,
   safetyCheck:
-    'whether the other servers have a leader and the data, before you wipe the data directory as the message suggests; if this server has the only copy, raise server_rejoin_age_max',
+    'whether the other servers have a leader and the data, before you wipe the data directory as the message suggests. If this server has the only copy, raise server_rejoin_age_max',
 };

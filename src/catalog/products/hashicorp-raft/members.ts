@@ -65,7 +65,7 @@ function serversOf(rows: readonly Row[], isFiltered: boolean, scopes: string, fi
   ].filter(({ type }) => type === 'server');
   if (new Set(servers.map(({ dc }) => dc)).size > 1)
     findings.gaps.push(
-      `The servers are in several ${scopes}, each with its own Raft cluster; pass the members of one.`,
+      `The servers are in several ${scopes}, each with its own Raft cluster. Pass the members of one.`,
     );
   return servers.map(({ node = '', address = '', status, leader }) => ({
     name: excerpt(node),

@@ -85,7 +85,7 @@ function peerStatus(
       if (
         monitored.some(({ address, state }) => state !== undefined && !peers.some((peer) => peer.address === address))
       )
-        findings.gaps.push('A server of the autopilot state is not a peer; pass complete output of one cluster.');
+        findings.gaps.push('A server of the autopilot state is not a peer. Pass complete output of one cluster.');
       const stranger = gossip.find(
         ({ host, state }) => state === 'up' && !peers.some(({ address }) => hostOf(address) === host),
       );
@@ -102,7 +102,7 @@ function peerStatus(
       if (count > 0) findings.provisos.push(`The quorum is ${majorityOf(count)} of ${plural(count, 'voter')}.`);
       if (monitored.length > 0) return account;
       if (members.some(({ state }) => state === 'unknown'))
-        findings.caveats.push(`list-peers also lists dead servers as followers; ${remedy}.`);
+        findings.caveats.push(`list-peers also lists dead servers as followers: ${remedy}.`);
       else if (gossip.length > 0)
         findings.caveats.push('Servers that are alive in gossip are assumed to be caught up.');
       return account;
@@ -175,10 +175,10 @@ function addPeers(peers: readonly Peer[], stateOf: (peer: Peer) => NodeState, fi
   }
   if (leader === undefined)
     findings.gaps.push('No peer is shown as the leader: the queried server knows none, or the output is incomplete.');
-  else if (rivals.length > 0) findings.gaps.push('Several peers are leaders; pass one capture of one cluster.');
+  else if (rivals.length > 0) findings.gaps.push('Several peers are leaders. Pass one capture of one cluster.');
   else if (isContradicted)
     findings.gaps.push(
-      `${leader.name} is the leader, although it or its quorum is reported as failed or lagging; capture again, and check the network between the servers.`,
+      `${leader.name} is the leader, although it or its quorum is reported as failed or lagging. Capture again, and check the network between the servers.`,
     );
   findings.groups.push({ ...majorityGroup('', 'Raft cluster', members), isSeenAvailable: leader !== undefined });
   return members;
@@ -196,9 +196,9 @@ function explainPeers(peers: readonly Peer[], members: readonly Member[]): strin
   const sentences = [
     peers.some(isLoopback) &&
       peers.some((peer) => !isLoopback(peer) && peer.address.includes(':')) &&
-      `Other hosts cannot reach the loopback Raft address of ${namesOf(isLoopback)}; advertise a routable address, and correct the peer list.`,
+      `Other hosts cannot reach the loopback Raft address of ${namesOf(isLoopback)}. Advertise a routable address, and correct the peer list.`,
     peers.some(isStale) &&
-      `Not in gossip, but still counted as a voter: ${namesOf(isStale)}; remove such a peer if it is gone for good.`,
+      `Not in gossip, but still counted as a voter: ${namesOf(isStale)}. Remove such a peer if it is gone for good.`,
     count < peers.length && `Non-voters add no fault tolerance: ${namesOf(({ isVoter }) => !isVoter)}.`,
   ];
   return sentences.filter((sentence) => sentence !== false);

@@ -51,7 +51,7 @@ export const CORRUPT_BBOLT: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its bbolt database file is corrupt',
-  remedy: 'Back up its data; then replace the member if the others have a quorum, or else restore a snapshot',
+  remedy: 'Back up its data. Then replace the member if the others have a quorum, or else restore a snapshot',
 };
 
 export const TERMINATED: Explanation = {

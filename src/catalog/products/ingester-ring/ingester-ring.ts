@@ -75,7 +75,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       describePlacement(spread),
     ],
     assumes: [
-      'Distributors write to the ingesters directly; shuffle sharding and ingestion through Kafka are not covered.',
+      'Distributors write to the ingesters directly. Shuffle sharding and ingestion through Kafka are not covered.',
     ],
   };
 }

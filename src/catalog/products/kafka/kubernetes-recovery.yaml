@@ -67,7 +67,7 @@ runbooks:
     scenario: shards-unavailable
   - scenario: member-lost
     deployments: [kubernetes]
-    summary: If the volumes are intact, delete only the pod. Otherwise have Strimzi recreate each lost pod with empty volumes and the same id; it replicates its partitions from their leaders.
+    summary: If the volumes are intact, delete only the pod. Otherwise have Strimzi recreate each lost pod with empty volumes and the same id. It replicates its partitions from their leaders.
     sources: [strimzi-delete]
     dataLoss: None if another replica of every partition is in sync.
     preconditions:

@@ -61,7 +61,7 @@ export const OFFLINE_PARTITION: Explanation = {
   replaces: 'quorum_loss',
   cause: 'could not elect a leader for a partition, because none of its eligible replicas was alive',
   isAmbiguous: true,
-  safetyCheck: 'whether the last in-sync replicas can be restarted; an unclean election loses records',
+  safetyCheck: 'whether the last in-sync replicas can be restarted. An unclean election loses records',
 };
 
 export const KRAFT_CLUSTER_ID: Explanation = {

@@ -103,7 +103,7 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Back up the lost nodes and start them, which restores the majority of controllers; if partitions still have no leader, continue with the scenario shards-unavailable, which compares their logs.
+    summary: Back up the lost nodes and start them, which restores the majority of controllers. If partitions still have no leader, continue with the scenario shards-unavailable, which compares their logs.
     sources: [operations]
     dataLoss: None if the lost nodes start with intact disks.
     preconditions:
@@ -192,7 +192,7 @@ runbooks:
         waitSeconds: 120
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the broker if its disk is intact; otherwise start an empty broker with the same id, let it replicate its partitions from their leaders, and restore the preferred leaders.
+    summary: Restart the broker if its disk is intact. Otherwise start an empty broker with the same id, let it replicate its partitions from their leaders, and restore the preferred leaders.
     sources: [operations, controllers, election]
     dataLoss: None if another replica was in sync.
     preconditions:
@@ -260,7 +260,7 @@ runbooks:
         danger: Clients must rediscover the leaders.
   - scenario: cluster-id-mismatch
     deployments: [systemd, docker-compose]
-    summary: The controllers or ZooKeeper came back empty, usually because a volume was missing; restore their data. Only if it is lost, give the broker the new id.
+    summary: The controllers or ZooKeeper came back empty, usually because a volume was missing. Restore their data. Only if it is lost, give the broker the new id.
     sources: [operations]
     dataLoss: None if the old metadata comes back. Otherwise all topics with their settings; the records stay on disk, but belong to no topic.
     preconditions:

@@ -203,7 +203,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       ...factorRemarks(factor, brokers.length),
       ...(offsets > 0 && offsets < replicas
         ? [
-            `__consumer_offsets has only ${plural(offsets, 'replica')}: consumer groups stop when its partition does, whatever the topics have. The setting applies only when that topic is created; reassign its partitions.`,
+            `__consumer_offsets has only ${plural(offsets, 'replica')}: consumer groups stop when its partition does, whatever the topics have. The setting applies only when that topic is created. Reassign its partitions.`,
           ]
         : []),
       ...writeRemarks(settings, replicas, needed),
@@ -321,7 +321,7 @@ const UNKNOWN_OFFSETS = {
 };
 
 const NO_CONTROLLER =
-  'Without a majority of the controllers, no leader is elected and no ISR changes; only partitions that need neither keep working.';
+  'Without a majority of the controllers, no leader is elected and no ISR changes. Only partitions that need neither keep working.';
 
 /** The groups cap the replica counts at the brokers, and min.insync.replicas at the replicas. Kafka may do neither. */
 function requirements(settings: SettingValues, brokers: number, replicas: number): Requirement[] {
@@ -330,7 +330,7 @@ function requirements(settings: SettingValues, brokers: number, replicas: number
   const transactions = transactionLog(settings, brokers);
   const requireMinIsr = (fits: boolean, topic: string, request: string, name = 'min.insync.replicas'): Requirement => ({
     isMet: fits,
-    missing: `${name} exceeds the replicas of ${topic}, so brokers before Kafka 3.7 reject every ${request}, even with all brokers up; later ones cap the setting, as this answer does`,
+    missing: `${name} exceeds the replicas of ${topic}, so brokers before Kafka 3.7 reject every ${request}, even with all brokers up. Later ones cap the setting, as this answer does`,
     remedy: `add replicas, or lower ${name}`,
   });
   return [
@@ -357,7 +357,7 @@ function writeRemarks(settings: SettingValues, replicas: number, needed: number)
       'min.insync.replicas rejects writes only with acks=all, so a record may be acknowledged while on only one replica.',
     needed === 1 &&
       replicas > 1 &&
-      'A record may be acknowledged while on only one replica; acks=all with min.insync.replicas=2 prevents that.',
+      'A record may be acknowledged while on only one replica. acks=all with min.insync.replicas=2 prevents that.',
     needed > 1 &&
       needed >= replicas &&
       'min.insync.replicas needs every replica, so producers fail whenever one is down: add a replica.',

@@ -153,7 +153,7 @@ function readControllers(sources: readonly Source[], unused: Damage[]): Quorum {
   const isUnhealthy = Number(fields.get('LeaderId')) < 0 || Number(fields.get('MaxFollowerLag')) > CONTROLLER_LAG_MAX;
   const gaps =
     rows.length === 0 && isUnhealthy
-      ? ['The controller quorum has a lagging follower or no leader; add kafka-metadata-quorum describe --replication.']
+      ? ['The controller quorum has a lagging follower or no leader. Add kafka-metadata-quorum describe --replication.']
       : [];
   return { controllers, isListed: listed.length > 0 && hasAllRows, gaps };
 }
@@ -256,7 +256,7 @@ function addPartitions(
     all.some(({ minIsr, hasConfigs, isDamaged }) => hasConfigs && isDamaged !== true && minIsr === undefined)
   )
     findings.provisos.push(
-      'min.insync.replicas is assumed to be 1 where Configs lacks it; a higher broker default stops writes sooner.',
+      'min.insync.replicas is assumed to be 1 where Configs lacks it. A higher broker default stops writes sooner.',
     );
   if (!given.has('acks') && partitions.size > 0)
     findings.premisesOfChecks.push({ decides: 'write_loss', sentence: 'Producers are assumed to use acks=all.' });

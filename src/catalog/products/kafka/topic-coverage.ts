@@ -17,7 +17,7 @@ export function reportCoverage(sources: readonly Source[], listing: TopicListing
   const names = new Set([...topics.keys(), ...partitions.keys()]);
   if (names.size === 0) {
     findings.scopes.push({
-      gap: 'The output shows no partitions; add kafka-topics --describe.',
+      gap: 'The output shows no partitions. Add kafka-topics --describe.',
       covered: 'the controller quorum',
     });
     return { unused, unproven: [] };
@@ -40,19 +40,19 @@ export function reportCoverage(sources: readonly Source[], listing: TopicListing
 function missingConfigs(topics: ReadonlyMap<string, Topic>): string | undefined {
   return [...topics.values()].every(({ hasConfigs }) => hasConfigs)
     ? undefined
-    : 'kcat does not show min.insync.replicas, which can stop writes sooner; pass kafka-topics --describe instead.';
+    : 'kcat does not show min.insync.replicas, which can stop writes sooner. Pass kafka-topics --describe instead.';
 }
 
 function missingTopics(described: ReadonlySet<string>, listed: ReadonlySet<string>): string | undefined {
   const [first, ...others] = [...listed].filter((name) => !described.has(name));
   if (first === undefined) return undefined;
-  return `kafka-topics --list also has ${excerpt(first)}${others.length === 0 ? '' : ` and ${plural(others.length, 'other topic')}`}; describe all topics.`;
+  return `kafka-topics --list also has ${excerpt(first)}${others.length === 0 ? '' : ` and ${plural(others.length, 'other topic')}`}. Describe all topics.`;
 }
 
 function signOfFilter(sources: readonly Source[], names: ReadonlySet<string>): string | undefined {
   const remedy = 'Describe all topics, or, if there are no others, add the command kafka-topics --list and its output.';
   if (!names.has(OFFSETS_TOPIC))
-    return `The output lacks ${OFFSETS_TOPIC}; consumer groups stop if their partition of it is unavailable. ${remedy}`;
+    return `The output lacks ${OFFSETS_TOPIC}. Consumer groups stop if their partition of it is unavailable. ${remedy}`;
   const isFiltered =
     [...names].every((name) => name.startsWith('__')) ||
     matchingLines(sources, /--describe\b/).some(({ text }) => FILTER_OPTION.test(text));

@@ -25,7 +25,7 @@ export const microk8s: Product = {
         extent: 'for the Kubernetes API',
         scope: [
           isHighlyAvailable
-            ? `only three nodes vote, and ${isZoneAware ? 'dqlite spreads them over the failure domains' : 'any three may be the voters'}; a standby replaces a failed voter only while a quorum remains`
+            ? `only three nodes vote, and ${isZoneAware ? 'dqlite spreads them over the failure domains' : 'any three may be the voters'}. A standby replaces a failed voter only while a quorum remains`
             : 'the failed node holds the datastore, because high availability needs three nodes',
         ],
       };

@@ -84,7 +84,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
     remarks:
       writes < reads
         ? [
-            `A write to a healthy set needs ${reads} drives; with drives offline, MinIO by default raises the parity of the new object, up to EC:${Math.floor(size / 2)}.`,
+            `A write to a healthy set needs ${reads} drives. With drives offline, MinIO by default raises the parity of the new object, up to EC:${Math.floor(size / 2)}.`,
           ]
         : [],
   };

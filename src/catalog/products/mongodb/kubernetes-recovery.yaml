@@ -60,7 +60,7 @@ runbooks:
       - use: write
   - scenario: member-lost
     deployments: [kubernetes]
-    summary: If the volume is intact, delete only the pod. Otherwise recreate each lost pod with an empty volume, one at a time; it runs an initial sync from another member.
+    summary: If the volume is intact, delete only the pod. Otherwise recreate each lost pod with an empty volume, one at a time. It runs an initial sync from another member.
     sources: [resync]
     dataLoss: None while a majority is up.
     preconditions:

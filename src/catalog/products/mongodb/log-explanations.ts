@@ -33,7 +33,7 @@ export const CORRUPT_METADATA: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its WiredTiger metadata is corrupt',
-  remedy: 'Copy its data directory; then resync it from a healthy member or restore a backup',
+  remedy: 'Copy its data directory. Then resync it from a healthy member or restore a backup',
 };
 
 export const OTHER_VERSION: Explanation = {

@@ -61,7 +61,7 @@ sources:
 runbooks:
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the old majority; if it is permanently lost, force a configuration with only the survivors, and add new, empty members once one of them is primary.
+    summary: Start the old majority. If it is permanently lost, force a configuration with only the survivors, and add new, empty members once one of them is primary.
     sources: [unavailable]
     dataLoss: None if the old majority starts. Otherwise writes that the lost members had and {{survivor.name}} does not, possibly including majority-acknowledged writes.
     preconditions:
@@ -119,7 +119,7 @@ runbooks:
   - scenario: member-lost
     deployments: [systemd, docker-compose]
     replacesNode: true
-    summary: Restart the member if its disk is intact. Otherwise start it, or a replacement, with an empty data directory; it runs an initial sync from another member.
+    summary: Restart the member if its disk is intact. Otherwise start it, or a replacement, with an empty data directory. It runs an initial sync from another member.
     sources: [resync, replace]
     dataLoss: None while a majority is up.
     preconditions:
@@ -222,7 +222,7 @@ runbooks:
     continuesWith: member-lost
   - scenario: node-slow
     deployments: [systemd, docker-compose]
-    summary: Compare the member's lag with the oplog window of the others; a member beyond that window needs a full resync.
+    summary: Compare the member's lag with the oplog window of the others. A member beyond that window needs a full resync.
     sources: [resync]
     dataLoss: None.
     preconditions:

@@ -101,16 +101,16 @@ function addReplicaSet(
       remedy: 'pass rs.status() and rs.conf() from the same time',
     });
   else if (configs.size === 0)
-    findings.caveats.push('Every member is assumed to vote and to be electable; add rs.conf() to confirm.');
+    findings.caveats.push('Every member is assumed to vote and to be electable. Add rs.conf() to confirm.');
   unused.push(...damagedMembers(statuses, newestMs));
-  if (statuses.size === 0) findings.warnings.push('The members have no state; add rs.status().');
+  if (statuses.size === 0) findings.warnings.push('The members have no state. Add rs.status().');
   if (dataHolders(voters(members)).length === 0) {
-    findings.gaps.push('No voting member with data was read; capture the whole output.');
+    findings.gaps.push('No voting member with data was read. Capture the whole output.');
     return;
   }
   if (members.filter(({ isLeader }) => isLeader === true).length > 1)
     findings.gaps.push(
-      'Several members are PRIMARY. One may be about to step down; otherwise compare rs.conf() on each.',
+      'Several members are PRIMARY. One may be about to step down. Otherwise compare rs.conf() on each.',
     );
   const isLeaderless =
     members.every(({ isLeader, state }) => isLeader !== true && state !== 'unknown') &&
@@ -141,18 +141,18 @@ function damagedMembers(statuses: ReadonlyMap<string, Entry>, newestMs: number):
 
 function headlinesOf(members: readonly Member[], isLeaderless: boolean, { w }: SettingValues): string[] {
   if (isLeaderless)
-    return ['There is no primary; only clients whose read preference allows a secondary can still read.'];
+    return ['There is no primary. Only clients whose read preference allows a secondary can still read.'];
   if (w !== 'default') return [];
   const voting = voters(members);
   const holders = dataHolders(voting);
   if (holders.length < voting.length && holders.length <= majorityOf(voting.length))
     return [
-      'The answer is for w: 1, the default with this arbiter except in a sharded cluster; writes with w: "majority" block while any data member is down.',
+      'The answer is for w: 1, the default with this arbiter except in a sharded cluster. Writes with w: "majority" block while any data member is down.',
     ];
   const inSync = holders.filter(({ state }) => state === 'up');
   const running = voting.filter(({ state }) => state === 'up' || state === 'behind');
   return inSync.length < majorityOf(voting.length) && running.length >= majorityOf(voting.length)
-    ? ['The answer is for w: "majority"; the primary still accepts writes with w: 1.']
+    ? ['The answer is for w: "majority". The primary still accepts writes with w: 1.']
     : ['The answer is for w: "majority".'];
 }
 

@@ -19,5 +19,5 @@ export const JOIN_FAILED: Explanation = {
   cause: 'could not join its group',
   isAmbiguous: true,
   safetyCheck:
-    'whether any member is ONLINE; if not, which member has all transactions, because only that one may bootstrap the group',
+    'whether any member is ONLINE. If not, check which member has all transactions, because only that one may bootstrap the group',
 };

@@ -50,7 +50,7 @@ export const replication: Replication = {
           'On any member, a transaction at this level first waits until earlier commits are applied. A session at a weaker level does not wait, so set the level globally or in every reading session.',
         )
       : level === 'AFTER'
-        ? fact(SOURCE, 'AFTER must be the level of the writing sessions; it has no effect on a read-only transaction.')
+        ? fact(SOURCE, 'AFTER must be the level of the writing sessions. It has no effect on a read-only transaction.')
         : undefined,
   simulation: () => ({
     protocol: 'multi-paxos',

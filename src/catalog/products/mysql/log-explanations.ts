@@ -23,7 +23,7 @@ export const REDO_LOG: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its InnoDB redo log is corrupt or does not match the data files',
-  remedy: 'Copy the data directory with its redo log; then restore the server from a replica or a backup',
+  remedy: 'Copy the data directory with its redo log. Then restore the server from a replica or a backup',
 };
 
 export const SHARED_ID: Explanation = {
@@ -62,7 +62,7 @@ export const TC_LOG: Explanation = {
   cause: 'could not start, because its transaction coordinator log (tc.log) has an invalid header',
   isAmbiguous: true,
   safetyCheck:
-    'whether the disk was full or the last start was interrupted; copy the data directory before you remove that file, which records the outcome of prepared transactions',
+    'whether the disk was full or the last start was interrupted. Copy the data directory before you remove that file, which records the outcome of prepared transactions',
 };
 
 export const NOT_EMPTY: Explanation = {

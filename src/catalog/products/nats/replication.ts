@@ -38,7 +38,7 @@ export const replication: Replication = {
       requires: [requireNodesFor(Number(replicas), members.length, 'stream')],
       outageNote: metaGroupOutage(voters(members)),
       remarks: [...metaGroupPlacement(voters(members)), ...(rules.remarks ?? [])],
-      assumes: ['The answer is about JetStream; core NATS needs no quorum.'],
+      assumes: ['The answer is about JetStream. Core NATS needs no quorum.'],
     };
   },
   consistency: ({ allow_direct: isDirect }) => ({
@@ -63,6 +63,6 @@ function metaGroupOutage(servers: readonly Member[]): string | undefined {
 function metaGroupPlacement(servers: readonly Member[]): string[] {
   const sites = new Set(servers.map(({ site }) => site));
   return sites.size === 2 && !sites.has(undefined)
-    ? ['With two sites, losing one can leave the meta group without a majority; use three sites.']
+    ? ['With two sites, losing one can leave the meta group without a majority. Use three sites.']
     : [];
 }

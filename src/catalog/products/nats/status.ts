@@ -98,7 +98,7 @@ function readStreams(tables: readonly Table[], findings: Findings): RaftGroup[] 
     }));
   const unplaced = streams.find(({ peers }) => peers.length === 0);
   if (unplaced !== undefined && streams.some(({ peers }) => peers.length > 0))
-    findings.gaps.push(`The report lists no server for stream ${unplaced.name}; check it with nats stream info.`);
+    findings.gaps.push(`The report lists no server for stream ${unplaced.name}. Check it with nats stream info.`);
   const placed = streams.filter(({ peers }) => peers.length > 0);
   const byName = latestByKey(
     placed,
@@ -124,7 +124,7 @@ function addServers(
     const name = shortName(listed, names);
     const peer = metaByName.get(name);
     if (peer === undefined && meta.length > 0)
-      findings.gaps.push(`${name} has a stream replica but is not in the meta group; pass reports of one cluster.`);
+      findings.gaps.push(`${name} has a stream replica but is not in the meta group. Pass reports of one cluster.`);
     const state = peer?.state ?? (active.has(name) ? 'up' : 'unknown');
     const node = { name, role: 'server', state, isLeader: peer?.isLeader === true };
     const index = indices.get(name) ?? findings.nodes.push(node) - 1;
@@ -159,13 +159,13 @@ function groupOf(
   if (leaders === 1 && current >= majorityOf(members.length)) return group;
   // Followers that lag briefly are not current either, so a group with a leader may still commit.
   const problem = leaders === 1 ? 'a leader but no majority of current replicas' : 'several leaders';
-  gaps.push(`${name === '' ? 'The meta group' : `Stream ${name}`} has ${problem}; capture the report again.`);
+  gaps.push(`${name === '' ? 'The meta group' : `Stream ${name}`} has ${problem}. Capture the report again.`);
   return { ...group, conditions: [] };
 }
 
 function describeCoverage(hasMeta: boolean, hasStreams: boolean, findings: Findings): void {
   if (!hasStreams) {
-    findings.scopes.push({ covered: 'the meta quorum', gap: 'Streams are not shown; add nats stream report.' });
+    findings.scopes.push({ covered: 'the meta quorum', gap: 'Streams are not shown. Add nats stream report.' });
     return;
   }
   findings.scopes.push({ covered: hasMeta ? 'the meta quorum and the listed streams' : 'the listed streams' });

@@ -16,7 +16,7 @@ export const LAGGING: Explanation = {
   cause: 'did not promote itself, because it lags by more than maximum_lag_on_failover',
   isAmbiguous: true,
   safetyCheck:
-    'the lag of every replica in `patronictl list`; a manual failover loses the WAL that the candidate lacks',
+    'the lag of every replica in `patronictl list`. A manual failover loses the WAL that the candidate lacks',
 };
 
 export const AWAITING_BOOTSTRAP: Explanation = {
@@ -45,7 +45,7 @@ export const UNREADABLE_SYSTEM_ID: Explanation = {
   mode: 'configuration_mistake',
   isFinding: true,
   cause: 'could not read the system identifier of its data directory, which may still belong to this cluster',
-  remedy: "Run pg_controldata on that directory as Patroni's user, and fix its error; keep the data",
+  remedy: "Run pg_controldata on that directory as Patroni's user, and fix its error. Keep the data",
   isAmbiguous: true,
 };
 
@@ -67,6 +67,6 @@ export const PAUSED: Explanation = {
 export const OLD_TIMELINE: Explanation = {
   mode: 'replication_lag',
   cause: 'rejected a failover candidate whose timeline is older than that of the cluster, or unknown',
-  remedy: 'Check why that member does not replicate; a forced failover to it can lose writes',
+  remedy: 'Check why that member does not replicate. A forced failover to it can lose writes',
   isAmbiguous: true,
 };

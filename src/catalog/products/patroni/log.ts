@@ -4,8 +4,8 @@ import * as explained from './log-explanations.ts';
 
 // https://access.crunchydata.com/documentation/patroni/latest/dcs_failsafe_mode
 const TOLERATE_DCS_OUTAGE =
-  'Check the health of the DCS and the network path to it; ' +
-  'to keep the primary through such a failure, enable failsafe_mode or raise retry_timeout and ttl';
+  'Check the health of the DCS and the network path to it. ' +
+  'To keep the primary through such a failure, enable failsafe_mode or raise retry_timeout and ttl';
 
 export const log: LogLines = {
   companions: ['postgresql', 'etcd', 'hashicorp-raft', 'zookeeper', 'zookeeper-client'],

@@ -218,7 +218,7 @@ runbooks:
         waitSeconds: 600
   - scenario: cluster-id-mismatch
     deployments: [systemd, docker-compose]
-    summary: '"System ID mismatch": the node was initialized as a different cluster; back up its data, and let Patroni rebuild it from the leader.'
+    summary: '"System ID mismatch": the node was initialized as a different cluster. Back up its data, and let Patroni rebuild it from the leader.'
     sources: [patronictl]
     dataLoss: Data that only this node has; it is kept in the backup.
     preconditions:

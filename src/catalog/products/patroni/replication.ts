@@ -94,7 +94,7 @@ function simulation(settings: SettingValues, nodes: number): SimulationModel {
     ...(dcs === 'colocated' && {
       failoverVotes: {
         needed: majorityOf(nodes),
-        voters: 'DCS members (assuming one per node; otherwise set dcs=external)',
+        voters: 'DCS members (assuming one per node, unless you set dcs=external)',
       },
     }),
     settings: {
@@ -186,7 +186,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       ...(isColocated ? [] : [DCS_AVAILABLE]),
       ...(isSyncAssumed
         ? [
-            'Any standby may be the synchronous one; give nodes the roles "leader" and "sync_standby" for an exact answer.',
+            'Any standby may be the synchronous one. Give nodes the roles "leader" and "sync_standby" for an exact answer.',
           ]
         : []),
     ],

@@ -66,7 +66,7 @@ export const status: StatusFormat = {
       .filter((member) => !isLeading(member) && !member.showsStreaming)
       .map(({ state }) => state);
     if (standbys.includes('running') && !standbys.includes('streaming'))
-      findings.provisos.push('Standbys shown as "running" are assumed to replicate; since Patroni 3.0.4, they do not.');
+      findings.provisos.push('Standbys shown as "running" are assumed to replicate. Since Patroni 3.0.4, they do not.');
     if (!findings.groups.some(({ kind }) => kind === 'etcd cluster'))
       findings.caveats.push('The DCS is not covered, and is assumed to keep its quorum.');
     // The list omits members whose Patroni has stopped, so not even a closed table proves that it is complete.
@@ -142,7 +142,7 @@ function addCluster(
   const mode = isStandbyCluster ? 'off' : synchronousModeOf(all, settings, findings);
   if (all.filter(isLeading).length > 1)
     findings.gaps.push(
-      'Several members are leaders; if this is one capture of one cluster, check pg_is_in_recovery() on each for a split brain.',
+      'Several members are leaders. If this is one capture of one cluster, check pg_is_in_recovery() on each for a split brain.',
     );
   const lagMbMax = Number(values.maximum_lag_on_failover) / BYTES_PER_MB;
   // Such a standby can be promoted, but serves stale reads until it has replayed its WAL.
@@ -187,7 +187,7 @@ function addCluster(
   const lagsMb = all.map(({ lagMb }) => lagMb).filter((lagMb) => lagMb > lagMbMax);
   if (isLeaderless && lagsMb.length > 0 && members.every(({ state }) => state !== 'up'))
     findings.headlines.push(
-      `A standby that lags by more than maximum_lag_on_failover (${String(values.maximum_lag_on_failover)} bytes) is not promoted automatically, and the smallest such lag is ${lagsMb.reduce((a, b) => Math.min(a, b))} MB. Restart the former leader if its disk survives; patronictl failover loses the missing WAL.`,
+      `A standby that lags by more than maximum_lag_on_failover (${String(values.maximum_lag_on_failover)} bytes) is not promoted automatically, and the smallest such lag is ${lagsMb.reduce((a, b) => Math.min(a, b))} MB. Restart the former leader if its disk survives. Patronictl failover loses the missing WAL.`,
     );
   if (members.some(({ state }) => state === 'behind'))
     findings.warnings.push(
@@ -204,7 +204,7 @@ function reportLeaderless(members: readonly Member[], isStandbyCluster: boolean,
   findings.warnings.push('No running member holds the leader key.');
   const canRead = members.some(({ state }) => state !== 'down');
   findings.provisos.push(
-    `There is no ${isStandbyCluster ? 'standby leader' : 'primary'}${canRead ? '; only clients that connect to a running standby can still read' : ', and PostgreSQL runs on no listed member'}.`,
+    `There is no ${isStandbyCluster ? 'standby leader' : 'primary'}${canRead ? '. Only clients that connect to a running standby can still read' : ', and PostgreSQL runs on no listed member'}.`,
   );
 }
 
@@ -222,12 +222,12 @@ function synchronousModeOf(
   const mode = shownMode ?? values.synchronous_mode;
   if (given.has('synchronous_mode') && mode !== values.synchronous_mode)
     findings.gaps.push(
-      `synchronous_mode is ${String(values.synchronous_mode)}, but the roles show mode ${shownMode}; pass the settings that are in effect.`,
+      `synchronous_mode is ${String(values.synchronous_mode)}, but the roles show mode ${shownMode}. Pass the settings that are in effect.`,
     );
   if (!given.has('synchronous_mode') && shownMode === undefined)
-    findings.assumptions.push('synchronous_mode is assumed off; add patronictl show-config to confirm.');
+    findings.assumptions.push('synchronous_mode is assumed off. Add patronictl show-config to confirm.');
   if (!given.has('synchronous_mode') && !given.has('synchronous_mode_strict') && shownMode !== undefined)
-    findings.caveats.push('synchronous_mode_strict is assumed off; add patronictl show-config to confirm.');
+    findings.caveats.push('synchronous_mode_strict is assumed off. Add patronictl show-config to confirm.');
   return mode ?? 'off';
 }
 
@@ -237,7 +237,7 @@ function explainStandbys(all: readonly PatroniMember[], leader: PatroniMember, l
   const [stuck, ...others] = standbys.filter(({ timeline }) => Math.abs(timeline - leader.timeline) > 0);
   if (stuck !== undefined)
     return [
-      `${stuck.name} is on timeline ${stuck.timeline} and the leader on ${leader.timeline}${others.length === 0 ? '' : `; timelines also differ for ${plural(others.length, 'other standby')}`}.`,
+      `${stuck.name} is on timeline ${stuck.timeline} and the leader on ${leader.timeline}${others.length === 0 ? '' : `. Timelines also differ for ${plural(others.length, 'other standby')}`}.`,
     ];
   const lagging = standbys.find(({ lagMb }) => lagMb > lagMbMax);
   return lagging === undefined ? [] : [`${lagging.name} lags by ${lagging.lagMb} MB.`];

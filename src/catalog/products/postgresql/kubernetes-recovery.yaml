@@ -126,7 +126,7 @@ runbooks:
     scenario: quorum-lost
   - scenario: replica-diverged
     deployments: [cloudnativepg]
-    summary: Verify that another instance is the primary, take a snapshot of the replica's volumes, and destroy it with kubectl cnpg destroy; the operator clones a new replica.
+    summary: Verify that another instance is the primary, take a snapshot of the replica's volumes, and destroy it with kubectl cnpg destroy. The operator clones a new replica.
     sources: [cnpg-plugin]
     dataLoss: Commits that only the destroyed instance has; they remain in the snapshot.
     preconditions:

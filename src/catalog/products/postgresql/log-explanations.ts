@@ -70,7 +70,7 @@ export const SERIALIZATION: Explanation = {
 export const SYSTEM_ID: Explanation = {
   mode: 'membership_mistake',
   cause: 'could not replicate, because it is not a copy of its upstream server: their system identifiers differ',
-  remedy: 'Check the upstream address; if it is right, back up this standby and rebuild it from a base backup',
+  remedy: 'Check the upstream address. If it is right, back up this standby and rebuild it from a base backup',
 };
 
 export const NO_BACKUP_CHECKPOINT: Explanation = {
@@ -84,7 +84,7 @@ export const NO_CHECKPOINT: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because the WAL with its last checkpoint is missing or corrupt',
-  remedy: 'Copy the data directory; then restore the missing WAL, or rebuild the server from a replica or backup',
+  remedy: 'Copy the data directory. Then restore the missing WAL, or rebuild the server from a replica or backup',
 };
 
 export const OTHER_VERSION: Explanation = {
@@ -107,7 +107,7 @@ export const PID_FILE: Explanation = {
   cause: 'could not start, because its lock file names a running process',
   isAmbiguous: true,
   safetyCheck:
-    'whether the PID in the HINT line is a PostgreSQL server; the file is stale only if no server uses that directory or socket',
+    'whether the PID in the HINT line is a PostgreSQL server. The file is stale only if no server uses that directory or socket',
 };
 
 export const STANDBY_LIMITS: Explanation = {

@@ -146,7 +146,7 @@ runbooks:
         expect: '{{written}}'
         danger: None. Set max_slot_wal_keep_size, so that a slot can never fill the disk again.
   - scenario: member-lost
-    summary: If a standby has already been promoted, do not start the old primary; rebuild it with the scenario split-brain. Otherwise start the lost server. If the primary is permanently lost, fence it, promote the most advanced standby, and point the others to it.
+    summary: If a standby has already been promoted, do not start the old primary. Rebuild it with the scenario split-brain. Otherwise start the lost server. If the primary is permanently lost, fence it, promote the most advanced standby, and point the others to it.
     sources: [failover]
     dataLoss: None if it starts. Otherwise transactions that the primary committed and {{survivor.name}} had not received; without synchronous replication, the loss is unbounded.
     preconditions:

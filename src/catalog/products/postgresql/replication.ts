@@ -11,13 +11,13 @@ const SOURCE = 'https://www.postgresql.org/docs/18/warm-standby.html#SYNCHRONOUS
 export const STANDBYS_MAX = 49;
 export const COMMIT_LEVELS = ['on', 'remote_apply', 'remote_write', 'local', 'off'] as const;
 export const REMOTE_APPLY =
-  'With remote_apply, a read on a standby that acknowledged a commit sees it; the other standbys may lag.';
+  'With remote_apply, a read on a standby that acknowledged a commit sees it. The other standbys may lag.';
 export const STANDBY_READS = fact(
   SOURCE,
   'A commit is visible on a standby only after replay. Only synchronous_commit=remote_apply waits for that, and only on synchronous standbys.',
 );
 export const SIMULTANEOUS_FAILURES =
-  'The failures are simultaneous; after a completed failover, list the remaining nodes with their new roles.';
+  'The failures are simultaneous. After a completed failover, list the remaining nodes with their new roles.';
 
 export const replication: Replication = {
   settings: [
@@ -98,7 +98,7 @@ export const replication: Replication = {
     protocol: 'primary-backup',
     settings: { ...acknowledgedBy(syncStandbys(settings), nodes), failover: 'manual' },
     differs:
-      'a standby is promoted only after operator_ms (default 60 s), so a shorter outage has no failover; promoting an asynchronous standby loses the commits that it has not received',
+      'a standby is promoted only after operator_ms (default 60 s), so a shorter outage has no failover. Promoting an asynchronous standby loses the commits that it has not received',
   }),
   facts: [fact(SOURCE, 'A commit waits for the number of standbys in synchronous_standby_names, by default none.')],
 };
@@ -131,9 +131,9 @@ function copiesOf(
 /** FIRST replaces a disconnected standby with the next one, so its order is no better evidence than that of ANY. */
 function promotionRemarks(acks: number, standbys: number): string[] {
   if (acks === 0 || acks > standbys) return [];
-  if (acks === standbys) return ['Promote only a standby in synchronous_standby_names; the others may lack commits.'];
+  if (acks === standbys) return ['Promote only a standby in synchronous_standby_names. The others may lack commits.'];
   return [
-    `A commit may be on only ${acks} of the ${standbys} listed standbys, and even with FIRST not on the first one: compare pg_last_wal_receive_lsn() on at least ${standbys - acks + 1} of them, and promote the highest.`,
+    `A commit may be on only ${acks} of the ${standbys} listed standbys, and even with FIRST not on the first one. Compare pg_last_wal_receive_lsn() on at least ${standbys - acks + 1} of them, and promote the highest.`,
   ];
 }
 

@@ -86,7 +86,7 @@ sources:
     url: https://github.com/rabbitmq/cluster-operator/issues/609
 runbooks:
   - scenario: split-brain
-    summary: Up to 4.2, choose the partition to trust, and restart the nodes of the other partitions, which then adopt its state. Since 4.3 there is nothing to choose; the side without a majority waits.
+    summary: Up to 4.2, choose the partition to trust, and restart the nodes of the other partitions, which then adopt its state. Since 4.3 there is nothing to choose. The side without a majority waits.
     sources: [partitions, khepri, release]
     dataLoss: Up to 4.2, changes made on the untrusted side, including messages in its classic queues. None since 4.3.
     preconditions:
@@ -128,7 +128,7 @@ runbooks:
         expect: '{{members.count}} nodes run'
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: Start the old majority; only if it is permanently lost, force a surviving node and its quorum queues to continue without the lost nodes.
+    summary: Start the old majority. Only if it is permanently lost, force a surviving node and its quorum queues to continue without the lost nodes.
     sources: [clustering, standalone, khepri]
     dataLoss: None if the old majority starts. Otherwise messages in quorum queues and streams that {{survivor.name}} had not received, and all classic queues of the lost nodes.
     preconditions:
@@ -184,7 +184,7 @@ runbooks:
         danger: Messages that this replica had not received are lost. To choose a survivor, compare their replicas with rabbitmq-queues quorum_status.
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the node; if it is permanently lost, remove it with forget_cluster_node, join a new node, and add queue replicas there.
+    summary: Restart the node. If it is permanently lost, remove it with forget_cluster_node, join a new node, and add queue replicas there.
     sources: [clustering]
     dataLoss: Messages in classic queues of the lost node. None in quorum queues.
     preconditions:
@@ -291,7 +291,7 @@ runbooks:
         versions: < 4.3
   - scenario: all-down
     deployments: [kubernetes]
-    summary: '"Waiting for Mnesia tables": start all pods in parallel, because each waits for the others. Only if that fails, and only with Mnesia, force one to boot; with Khepri, a majority must start.'
+    summary: '"Waiting for Mnesia tables": start all pods in parallel, because each waits for the others. Only if that fails, and only with Mnesia, force one to boot. With Khepri, a majority must start.'
     sources: [clustering, operator]
     dataLoss: None if all nodes start. Otherwise the force-booted node determines which queues, users and exchanges exist.
     preconditions:

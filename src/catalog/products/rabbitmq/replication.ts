@@ -84,7 +84,7 @@ function queueRules(members: readonly Member[], settings: SettingValues): Produc
       ...multiRaftRules({ kind: 'quorum queue', members, replicas: Number(settings[GROUP_SIZE]), isZoneAware: false }),
       extent: Number(settings[GROUP_SIZE]) >= members.length ? 'for quorum queues' : undefined,
       assumes: [
-        'The queues are quorum queues; a classic queue is on one node.',
+        'The queues are quorum queues. A classic queue is on one node.',
         'Each queue has all of its members: a queue that was declared before a node joined does not grow onto it by default.',
       ],
     };

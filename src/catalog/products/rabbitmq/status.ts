@@ -202,7 +202,7 @@ function addLine(view: ClusterView, section: string, text: string): boolean {
 
 function reportClusterProblems(views: readonly ClusterView[], { gaps }: Findings): void {
   const problems = [...new Set(views.flatMap((view) => [...view.problems]))];
-  if (problems.length > 0) gaps.push(`RabbitMQ reports ${formatList(problems)}; audit again once that is resolved.`);
+  if (problems.length > 0) gaps.push(`RabbitMQ reports ${formatList(problems)}. Audit again once that is resolved.`);
   if (new Set(views.map(({ running }) => [...running].sort().join())).size > 1)
-    gaps.push('The outputs of cluster_status list different running nodes, as in a partition; the first was used.');
+    gaps.push('The outputs of cluster_status list different running nodes, as in a partition. The first was used.');
 }

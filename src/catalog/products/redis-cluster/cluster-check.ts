@@ -37,7 +37,7 @@ export function readClusterCheck(sources: readonly Source[], findings: Findings,
       conditions: [stopped(STOPS)],
     });
   if (problems.length > 0)
-    findings.gaps.push(`The check reports "${problems[0]}"; add CLUSTER NODES, which also lists failed nodes.`);
+    findings.gaps.push(`The check reports "${problems[0]}". Add CLUSTER NODES, which also lists failed nodes.`);
   else if (matchingLines(sources, /All 16384 slots covered/).length === 0)
     unused.push(missingRows('The output of the check ends before the slot coverage'));
   readLines(sources, OTHER_LINE, () => true);

@@ -32,6 +32,6 @@ export function addClusterInfo(fields: ClusterInfo, findings: Findings): Account
   const unreachable = count('slots_pfail') + count('slots_fail');
   if (unassigned > 0) findings.headlines.push(`${unassigned} of the ${SLOTS} slots are unassigned.`);
   if (unreachable > 0) findings.headlines.push(`This node cannot reach the masters of ${unreachable} slots.`);
-  findings.gaps.push('CLUSTER INFO is the view of one node, and names no others; add CLUSTER NODES.');
+  findings.gaps.push('CLUSTER INFO is the view of one node, and names no others. Add CLUSTER NODES.');
   return { unused: [], unproven: [LISTED_NODES] };
 }

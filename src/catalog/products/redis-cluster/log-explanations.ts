@@ -15,7 +15,7 @@ export const REPLICA_TOO_OLD: Explanation = {
     'did not start a failover, because it was disconnected from its master for longer than cluster-replica-validity-factor allows',
   isAmbiguous: true,
   safetyCheck:
-    'whether the master can be restarted with its data; a forced failover loses the writes that this replica lacks',
+    'whether the master can be restarted with its data. A forced failover loses the writes that this replica lacks',
 };
 
 export const SHARED_CONFIG_FILE: Explanation = {

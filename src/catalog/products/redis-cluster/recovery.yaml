@@ -86,7 +86,7 @@ runbooks:
   - &master_lost
     scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: A replica normally takes over automatically; if none did, find out whether the lost master's disk or its replica is newer, back up both, and let the newer one serve the slots.
+    summary: A replica normally takes over automatically. If none did, find out whether the lost master's disk or its replica is newer, back up both, and let the newer one serve the slots.
     sources: [failover, replication, scaling]
     dataLoss: &loss >-
       Writes that neither the disk of a lost master nor its replica has. An AOF records no offset, so its last seconds may remain only in the backup.
@@ -197,7 +197,7 @@ runbooks:
         action: Verify that all slots are served
   - scenario: quorum-lost
     deployments: [systemd, docker-compose]
-    summary: For each lost master, find out whether its disk or its replica is newer, back up both, and let the newer one serve the slots; promote a replica that may be behind only after waiting for its master.
+    summary: For each lost master, find out whether its disk or its replica is newer, back up both, and let the newer one serve the slots. Promote a replica that may be behind only after waiting for its master.
     sources: [failover, replication]
     dataLoss: *loss
     preconditions:
@@ -225,7 +225,7 @@ runbooks:
     scenario: shards-unavailable
   - scenario: all-down
     deployments: [systemd, docker-compose]
-    summary: Back up every disk and start only the replicas; then call plan_recovery again with scenario quorum-lost and the masters as affected, which compares each master with its replica before it starts.
+    summary: Back up every disk and start only the replicas. Then call plan_recovery again with scenario quorum-lost and the masters as affected, which compares each master with its replica before it starts.
     sources: [replication]
     dataLoss: Writes that no node had saved to its disk.
     preconditions:
@@ -256,7 +256,7 @@ runbooks:
         starts: follower
   - scenario: addresses-changed
     deployments: [systemd, docker-compose]
-    summary: Give one node the new addresses of all the others; nodes identify each other by id, and gossip the new addresses.
+    summary: Give one node the new addresses of all the others. Nodes identify each other by id, and gossip the new addresses.
     sources: [addresses, scaling]
     dataLoss: None.
     preconditions:
@@ -286,7 +286,7 @@ runbooks:
         expect: '{{status_shows}}'
   - scenario: addresses-changed
     deployments: [kubernetes]
-    summary: Give one pod the new addresses of all the others; nodes identify each other by id, and gossip the new addresses.
+    summary: Give one pod the new addresses of all the others. Nodes identify each other by id, and gossip the new addresses.
     sources: [addresses, scaling]
     dataLoss: None.
     preconditions:
@@ -319,7 +319,7 @@ runbooks:
         waitSeconds: 60
   - &resync
     scenario: replica-diverged
-    summary: Verify that the node owns no slots. Then stop it, move aside its RDB and AOF files, keep nodes.conf, and start it; it resyncs from its master.
+    summary: Verify that the node owns no slots. Then stop it, move aside its RDB and AOF files, keep nodes.conf, and start it. It resyncs from its master.
     sources: [replication]
     dataLoss: Writes that only this node has; they are kept in its backup.
     preconditions:
@@ -359,7 +359,7 @@ runbooks:
         expect: master_link_status:up
   - <<: *resync
     scenario: leader-corrupted
-    summary: If the corrupt node is a master, first let a healthy replica take over with CLUSTER FAILOVER. Then stop the node, move aside its RDB and AOF files, keep nodes.conf, and start it; it resyncs from its master.
+    summary: If the corrupt node is a master, first let a healthy replica take over with CLUSTER FAILOVER. Then stop the node, move aside its RDB and AOF files, keep nodes.conf, and start it. It resyncs from its master.
   - <<: *resync
     scenario: split-brain
     summary: Verify that the majority has replaced the isolated master. Save its data and stop it while it is still isolated, move aside its RDB and AOF files, and keep nodes.conf. Repair the network before the last step, which starts it as a replica.

@@ -25,7 +25,7 @@ const CLUSTER_DOWN =
 const NO_MAJORITY =
   'This node cannot reach a majority of the masters, so no replica on its side is promoted automatically.';
 const TOO_FEW_MASTERS =
-  'Automatic failover needs at least 3 masters with slots; replicas and masters without slots do not vote.';
+  'Automatic failover needs at least 3 masters with slots. Replicas and masters without slots do not vote.';
 const NOT_PROMOTED = "A failed master's replica has not taken over.";
 
 export const status: StatusFormat = {
@@ -53,11 +53,11 @@ export const status: StatusFormat = {
     const all = hasUnownedSlots ? listed : withUnreachableMajority(listed);
     if ((info.get('cluster_state')?.value ?? 'ok') !== 'ok')
       findings.gaps.push(
-        'CLUSTER INFO reports cluster_state:fail, so that node rejects requests; compare CLUSTER NODES of several nodes.',
+        'CLUSTER INFO reports cluster_state:fail, so that node rejects requests. Compare CLUSTER NODES of several nodes.',
       );
     if (readLines(sources, /^\s*vars currentEpoch \d/, () => true).length > 0)
       findings.scopes.push({
-        gap: 'nodes.conf is a saved layout, not the current state; pass CLUSTER NODES.',
+        gap: 'nodes.conf is a saved layout, not the current state. Pass CLUSTER NODES.',
         covered: 'the saved layout',
       });
     const members = new Map(all.map((node) => [node, addNode(node, all, findings)]));
@@ -87,7 +87,7 @@ export const status: StatusFormat = {
     if (!hasUnownedSlots) findings.headlines.push(...explainFailedMasters(all, needsCoverage && !keepsReads));
     if (!hasUnownedSlots && masters.length < 3 && all.length > masters.length) findings.headlines.push(TOO_FEW_MASTERS);
     if (all.some(({ master, state }) => master !== '-' && state === 'up'))
-      findings.caveats.push('Replicas are assumed to be in sync; confirm with master_link_status in INFO replication.');
+      findings.caveats.push('Replicas are assumed to be in sync. Confirm with master_link_status in INFO replication.');
     findings.assumptions.push(coverageRemark(values));
     return account;
   },
@@ -112,7 +112,7 @@ function explainSuspect(nodes: readonly RedisNode[]): string[] {
   return suspect === undefined
     ? []
     : [
-        `${suspect.name} is suspected or disconnected, but no failure is confirmed; compare the output of another node.`,
+        `${suspect.name} is suspected or disconnected, but no failure is confirmed. Compare the output of another node.`,
       ];
 }
 
@@ -161,7 +161,7 @@ function reportSlots(nodes: readonly RedisNode[], { gaps }: Findings): boolean {
     owners.fill(1, first, last + 1);
   }
   const unowned = owners.filter((owner) => owner === 0).length;
-  if (isShared) gaps.push('Some slots have two masters; pass the output of one node of one cluster.');
+  if (isShared) gaps.push('Some slots have two masters. Pass the output of one node of one cluster.');
   if (unowned > 0)
     gaps.push(
       `${unowned} of the ${SLOTS} slots have no master: the output is truncated, or their keys are unavailable (CLUSTER INFO tells which).`,

@@ -101,7 +101,7 @@ sources:
 runbooks:
   - scenario: member-lost
     deployments: [systemd, docker-compose]
-    summary: Sentinel normally fails over automatically; if it has not, find out whether the lost master's disk or a replica is newer, back up both, and let the newer one be the master.
+    summary: Sentinel normally fails over automatically. If it has not, find out whether the lost master's disk or a replica is newer, back up both, and let the newer one be the master.
     sources: [sentinel, replication]
     dataLoss: &loss >-
       Writes that neither the disk of the lost master nor a replica has. After an automatic failover, or the last failover below, also the writes that
@@ -251,7 +251,7 @@ runbooks:
       - use: verify
         action: Verify that the Sentinels have a quorum again; a permanently lost Sentinel still counts until SENTINEL RESET {{master_name}} is run on each of the others, 30 s apart
   - scenario: all-down
-    summary: Back up every disk, and start only the replicas and one Sentinel; then call plan_recovery again with scenario quorum-lost and the master as affected, which compares it with its replicas before it starts.
+    summary: Back up every disk, and start only the replicas and one Sentinel. Then call plan_recovery again with scenario quorum-lost and the master as affected, which compares it with its replicas before it starts.
     sources: [sentinel, replication]
     dataLoss: Writes that no node had saved to its disk.
     preconditions:
@@ -390,7 +390,7 @@ runbooks:
         expect: min-replicas-to-write=1
         danger: A master without any replica then rejects writes.
   - scenario: leader-corrupted
-    summary: Fail over to a healthy replica first; then check the old master's files, and resync it fully.
+    summary: Fail over to a healthy replica first. Then check the old master's files, and resync it fully.
     sources: [sentinel, persistence]
     dataLoss: None if a replica is healthy. If the replicas copied corrupt data, only a backup helps.
     preconditions:
@@ -438,7 +438,7 @@ runbooks:
         check: '{{is_replica}}'
         expect: master_link_status:up
   - scenario: replica-diverged
-    summary: Verify that another node is the master. Then stop the replica, move aside its RDB and AOF files, and start it; it resyncs from the master.
+    summary: Verify that another node is the master. Then stop the replica, move aside its RDB and AOF files, and start it. It resyncs from the master.
     sources: [replication, persistence]
     dataLoss: Writes that only this node has; they are kept in its backup.
     preconditions:

@@ -91,7 +91,7 @@ export const replication: Replication = {
         },
       ],
       assumes: [
-        `${sentinels.length === members.length ? 'Each node runs a Sentinel, and a Redis server unless it is a witness' : `${sentinels.length} nodes run a Sentinel`}${master === undefined ? '; the master is among the nodes that are down' : ''}.`,
+        `${sentinels.length === members.length ? 'Each node runs a Sentinel, and a Redis server unless it is a witness' : `${sentinels.length} nodes run a Sentinel`}${master === undefined ? '. The master is among the nodes that are down' : ''}.`,
       ],
     };
   },

@@ -69,7 +69,7 @@ export const SAVE_FAILED: Explanation = {
   isFinding: true,
   cause: 'could not save its RDB snapshot',
   isAmbiguous: true,
-  safetyCheck: 'the error in that line; without AOF, a restart loses the writes since the last successful save',
+  safetyCheck: 'the error in that line. Without AOF, a restart loses the writes since the last successful save',
 };
 
 export const RDB_VERSION: Explanation = {
@@ -83,7 +83,7 @@ export const CORRUPT_AOF: Explanation = {
   ...PREVENTS_STARTUP,
   mode: 'disk_error',
   cause: 'could not start, because its append-only file is corrupt',
-  remedy: 'Back up the file; then resync from an intact node, or repair the file, which can discard writes',
+  remedy: 'Back up the file. Then resync from an intact node, or repair the file, which can discard writes',
 };
 
 export const TRUNCATED_AOF: Explanation = {

@@ -31,7 +31,7 @@ export const redis: Product = {
     },
     remedies: {
       // https://github.com/redis/redis/issues/1297
-      empty_restart: 'Restore a backup; then enable persistence on the master, or delay its restart until a failover',
+      empty_restart: 'Restore a backup. Then enable persistence on the master, or delay its restart until a failover',
       lost_writes: LIMIT_LOSS,
       split_brain: LIMIT_LOSS,
       output_buffer_exceeded: 'Raise client-output-buffer-limit for replicas to hold the writes of one full resync',

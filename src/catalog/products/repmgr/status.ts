@@ -129,7 +129,7 @@ function addCluster(
   if (isLeaderless) findings.headlines.push('No node that repmgr could reach runs as primary.');
   if (primary !== undefined) findings.headlines.push(...explainStandbys(nodes, primary));
   if (!given.has('failover'))
-    findings.caveats.push('failover is assumed manual, the default; if repmgrd promotes, set failover=automatic.');
+    findings.caveats.push('failover is assumed manual, the default. If repmgrd promotes, set failover=automatic.');
   findings.assumptions.push('The output shows no lag, and replication is assumed asynchronous.');
   // repmgrd does not count inactive nodes in an election.
   const active = members.filter((_, at) => nodes[at]?.status !== '- failed');
@@ -152,15 +152,15 @@ function findGap(
 ): string | undefined {
   const [primary, second] = primaries;
   if (second !== undefined)
-    return 'Several nodes appear to run as primary; check pg_is_in_recovery() on each for a split brain.';
+    return 'Several nodes appear to run as primary. Check pg_is_in_recovery() on each for a split brain.';
   if (!nodes.some(({ role }) => role === 'primary'))
-    return 'No node is registered as primary; pass the complete output.';
+    return 'No node is registered as primary. Pass the complete output.';
   if (primary === undefined) {
     const unclear = nodes.find(({ role, status: text }) => role !== 'witness' && /^\? running|unknown/.test(text));
-    return unclear && `repmgr could not query the role of ${unclear.name}; fix its connection and run it again.`;
+    return unclear && `repmgr could not query the role of ${unclear.name}. Fix its connection and run it again.`;
   }
   if (primary.role !== 'primary')
-    return `${primary.name} runs as primary but is registered as a standby; run the command on ${primary.name}, whose records may be newer.`;
+    return `${primary.name} runs as primary but is registered as a standby. Run the command on ${primary.name}, whose records may be newer.`;
   return isAutomatic && !isFlat(nodes, primary)
     ? 'Automatic failover is not modeled for several locations or cascading standbys.'
     : undefined;
@@ -177,11 +177,11 @@ function explainStandbys(nodes: readonly RepmgrNode[], primary: RepmgrNode): str
   const standbys = nodes.filter((node) => node.role === 'standby' && !runsAsPrimary(node));
   const detached = standbys.find(({ upstream }) => upstream.startsWith('!'));
   if (detached !== undefined)
-    return [`${detached.name} is not attached to its registered upstream; check pg_stat_wal_receiver on it.`];
+    return [`${detached.name} is not attached to its registered upstream. Check pg_stat_wal_receiver on it.`];
   const older = standbys.find(({ timeline }) => timeline < primary.timeline);
   return older === undefined
     ? []
     : [
-        `The last checkpoint of ${older.name} shows timeline ${older.timeline}, and that of the primary ${primary.timeline}; pg_stat_wal_receiver shows whether the standby is streaming.`,
+        `The last checkpoint of ${older.name} shows timeline ${older.timeline}, and that of the primary ${primary.timeline}. pg_stat_wal_receiver shows whether the standby is streaming.`,
       ];
 }

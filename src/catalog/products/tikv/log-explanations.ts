@@ -4,7 +4,7 @@ import type { Explanation } from '../../../engines/logs/event.ts';
 export const OTHER_CLUSTER: Explanation = {
   mode: 'membership_mistake',
   cause: "refused to start, because the cluster id in its data directory differs from PD's",
-  remedy: "Check that it uses the right PD endpoints and that PD kept its data; keep this store's data",
+  remedy: "Check that it uses the right PD endpoints and that PD kept its data. Keep this store's data",
 };
 
 export const DUPLICATE_ADDRESS: Explanation = {

@@ -38,7 +38,7 @@ sources:
     url: https://docs.pingcap.com/tidb/stable/tikv-control/
 runbooks:
   - scenario: quorum-lost
-    summary: Start the lost stores. If they are permanently lost, remove them in PD; regions that lost their majority continue with the remaining replicas. Before 6.1, this must be done on each store while it is stopped.
+    summary: Start the lost stores. If they are permanently lost, remove them in PD. Regions that lost their majority continue with the remaining replicas. Before 6.1, this must be done on each store while it is stopped.
     sources: [online, control]
     dataLoss: None if the lost stores start. Otherwise writes that the remaining replicas had not received; transactions may be partially applied, and indexes may be inconsistent with their tables.
     preconditions:
@@ -113,7 +113,7 @@ runbooks:
         expect: '{{healthy}}'
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the store; if its disk is lost, delete the store in PD, wait until its regions have replicas elsewhere, and start it as a new store.
+    summary: Restart the store. If its disk is lost, delete the store in PD, wait until its regions have replicas elsewhere, and start it as a new store.
     sources: [control, faq]
     dataLoss: None if a majority of each region's replicas is up.
     preconditions:

@@ -32,7 +32,7 @@ sources:
     url: https://developer.hashicorp.com/vault/docs/concepts/integrated-storage
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority; if it is permanently lost, give every surviving server the same list of survivors as raft/peers.json, then start and unseal them.
+    summary: Start the old majority. If it is permanently lost, give every surviving server the same list of survivors as raft/peers.json, then start and unseal them.
     sources: [storage]
     dataLoss: None if the old majority starts. Otherwise writes that it committed and no survivor has. Uncommitted entries may become committed.
     preconditions:
@@ -83,7 +83,7 @@ runbooks:
         waitSeconds: 120
   - scenario: member-lost
     replacesNode: true
-    summary: Restart and unseal the server if its disk is intact; otherwise remove it from the peers, and let a new, empty one join.
+    summary: Restart and unseal the server if its disk is intact. Otherwise remove it from the peers, and let a new, empty one join.
     sources: [storage]
     dataLoss: None while a majority is up.
     preconditions:

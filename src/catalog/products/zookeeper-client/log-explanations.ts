@@ -22,6 +22,6 @@ export const RESPONSE_TOO_LARGE: Explanation = {
   mode: 'dcs_unavailable',
   isFinding: true,
   cause: "dropped its ZooKeeper connection, because a response exceeded the client's jute.maxbuffer",
-  remedy: "Check that the port is ZooKeeper's; then shrink the znode or its child list, or raise jute.maxbuffer",
+  remedy: "Check that the port is ZooKeeper's. Then shrink the znode or its child list, or raise jute.maxbuffer",
   isAmbiguous: true,
 };

@@ -15,14 +15,14 @@ export const NO_SNAPSHOT: Explanation = {
   cause: 'refused to start, because it found transaction logs but no snapshot',
   isAmbiguous: true,
   safetyCheck:
-    'whether dataDir and dataLogDir are both on persistent volumes; snapshot.trust.empty is only for an upgrade from 3.4, which may have written no snapshot',
+    'whether dataDir and dataLogDir are both on persistent volumes. snapshot.trust.empty is only for an upgrade from 3.4, which may have written no snapshot',
 };
 
 export const REQUEST_TOO_LARGE: Explanation = {
   mode: 'configuration_mistake',
   isFinding: 'in_excerpt',
   cause: 'closed a connection whose request exceeded jute.maxbuffer',
-  remedy: 'Check whether that client speaks another protocol; otherwise shrink the request or raise jute.maxbuffer',
+  remedy: 'Check whether that client speaks another protocol. Otherwise shrink the request or raise jute.maxbuffer',
   isAmbiguous: true,
 };
 

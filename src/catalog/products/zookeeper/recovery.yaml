@@ -51,7 +51,7 @@ sources:
     url: https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
 runbooks:
   - scenario: quorum-lost
-    summary: Start the old majority; if it is permanently lost, copy the data of the most up-to-date survivor to every new server before any of them starts.
+    summary: Start the old majority. If it is permanently lost, copy the data of the most up-to-date survivor to every new server before any of them starts.
     sources: [restore, admin]
     dataLoss: None if the old majority starts. Otherwise transactions that it committed and {{survivor.name}} does not have.
     preconditions:
@@ -107,7 +107,7 @@ runbooks:
         expect: ZKSN
   - scenario: member-lost
     replacesNode: true
-    summary: Restart the server if its disk is intact; otherwise start an empty server with the same myid and address, which resyncs fully from the leader.
+    summary: Restart the server if its disk is intact. Otherwise start an empty server with the same myid and address, which resyncs fully from the leader.
     sources: [admin]
     dataLoss: None while a majority is up.
     preconditions:
@@ -143,7 +143,7 @@ runbooks:
         expect: 'Mode: follower'
   - &corrupt
     scenario: leader-corrupted
-    summary: Verify that the other servers have a quorum. Then stop the corrupt server, move aside version-2 in both dataDir and dataLogDir, keep myid, and start it; it resyncs from the leader.
+    summary: Verify that the other servers have a quorum. Then stop the corrupt server, move aside version-2 in both dataDir and dataLogDir, keep myid, and start it. It resyncs from the leader.
     sources: [admin]
     dataLoss: None while a majority is healthy.
     preconditions:

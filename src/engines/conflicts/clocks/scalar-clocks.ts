@@ -15,7 +15,7 @@ export const lamportClocks: ClockKind = {
   title: 'Lamport clocks',
   paper: 'lamport1978',
   example: '7',
-  limitation: 'A smaller Lamport clock means earlier or concurrent; only vector clocks distinguish the two.',
+  limitation: 'A smaller Lamport clock means earlier or concurrent. Only vector clocks distinguish the two.',
   ...scalarOrder((clock) =>
     isCount(clock)
       ? [clock, 0, 0]
@@ -29,7 +29,7 @@ export const hybridLogicalClocks: ClockKind = {
   title: 'hybrid logical clocks',
   paper: 'kulkarni2014',
   example: '{"physical": 1700000000000, "logical": 2}',
-  limitation: 'A smaller hybrid logical clock means earlier or concurrent; only vector clocks distinguish the two.',
+  limitation: 'A smaller hybrid logical clock means earlier or concurrent. Only vector clocks distinguish the two.',
   ...scalarOrder(hybridReading),
 };
 

@@ -18,7 +18,7 @@ export const automerge: Library = {
   packageName: '@automerge/automerge',
   semantics: {
     text: 'text that two users type backward at the same position is interleaved',
-    map: 'one concurrent value wins; getConflicts returns the others, unless their parent object was replaced',
+    map: 'one concurrent value wins, and getConflicts returns the others, unless their parent object was replaced',
   },
   load: async () => {
     const library = await import('@automerge/automerge');

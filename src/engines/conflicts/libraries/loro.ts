@@ -6,7 +6,7 @@ export const loro: Library = {
   packageName: 'loro-crdt',
   semantics: {
     text: 'text that one user types at one position is never interleaved',
-    map: 'the concurrent value with the larger Lamport clock wins, with ties broken by peer id; the other is lost',
+    map: 'the concurrent value with the larger Lamport clock wins, with ties broken by peer id, and the other is lost',
   },
   load: async () => {
     const library = await import('loro-crdt');

@@ -6,7 +6,7 @@ export const yjs: Library = {
   packageName: 'yjs',
   semantics: {
     text: 'text that one user types at one position is never interleaved',
-    map: 'the concurrent value with the larger client id wins; the other is lost',
+    map: 'the concurrent value with the larger client id wins, and the other is lost',
   },
   load: async () => {
     const library = await import('yjs');

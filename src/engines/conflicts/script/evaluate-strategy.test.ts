@@ -90,6 +90,6 @@ describe('text', () => {
     const lines = ['A: insert(0, "()")', 'B merges A', ...Array.from('cba', (letter) => `A: insert(1, "${letter}")`)];
     const { fugue, rga } = compare('text', [...lines, ...Array.from('321', (digit) => `B: insert(1, "${digit}")`)]);
     expect(fugue).toMatchObject({ merged: '(abc123)', anomalies: [] });
-    expect(rga).toMatchObject({ merged: '(1a2b3c)', anomalies: ['here the text of two nodes is interleaved'] });
+    expect(rga).toMatchObject({ merged: '(1a2b3c)', anomalies: ['interleaves the text of two nodes here'] });
   });
 });

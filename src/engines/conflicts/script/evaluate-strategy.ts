@@ -16,7 +16,7 @@ export interface Outcome {
   /** Each node's value after the final merge. */
   readonly afterMerge: readonly Json[];
   readonly lost: readonly LostUpdate[];
-  /** For text, anomalies other than loss: interleaving and duplication. */
+  /** For text, anomalies other than loss: interleaving and duplication. Each is a predicate of the merge. */
   readonly anomalies: readonly string[];
 }
 
@@ -33,8 +33,8 @@ function evaluateText(strategy: Strategy, script: Script): Outcome {
   const run = runScript(script, withClampedEdits(strategy.make, deletions));
   const { beforeMerge, merged, converges, afterMerge } = run;
   const anomalies = [
-    ...(isInterleaved(script, run) ? ['here the text of two nodes is interleaved'] : []),
-    ...(hasDuplicatedText(run) ? ['some text appears twice'] : []),
+    ...(isInterleaved(script, run) ? ['interleaves the text of two nodes here'] : []),
+    ...(hasDuplicatedText(run) ? ['duplicates some text here'] : []),
   ];
   return { strategy, beforeMerge, merged, converges, afterMerge, lost: lostText(script, run, deletions), anomalies };
 }

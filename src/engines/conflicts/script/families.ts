@@ -59,7 +59,7 @@ export const FAMILIES: Readonly<Record<FamilyName, Family>> = {
     merge: {
       name: 'union',
       semantics:
-        'fields from both sides are kept, and the lexicographically larger value wins; removed fields reappear',
+        'fields from both sides are kept, and the lexicographically larger value wins, but removed fields reappear',
       merged: (one, other) => {
         const local = one as Fields;
         const remote = other as Fields;

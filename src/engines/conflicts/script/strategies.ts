@@ -36,7 +36,7 @@ export function strategiesFor(family: FamilyName, { updates }: Script): Strategy
 const operationalTransform: Strategy = {
   name: 'ot',
   semantics:
-    'positions are shifted by concurrent edits; without a central server, three concurrent edits can make replicas diverge',
+    'positions are shifted by concurrent edits. Without a central server, three concurrent edits can make replicas diverge',
   actions: ['insert', 'delete'],
   make: transformedText,
 };

@@ -76,7 +76,7 @@ function keepLastWrite({ versions, order, last }: OrderedVersions): Resolution |
 
 function describeUncertainty(certain: boolean | undefined, candidates: readonly string[]): string {
   if (certain !== false) return '';
-  return `; the last write ${candidates.length === 1 ? 'was' : 'may have been'} ${candidates.slice(0, LISTED_IDS_MAX).join(' or ')}`;
+  return `. The last write ${candidates.length === 1 ? 'was' : 'may have been'} ${candidates.slice(0, LISTED_IDS_MAX).join(' or ')}`;
 }
 
 const LISTED_IDS_MAX = 5;
@@ -89,7 +89,7 @@ function keepWinningRevision({ versions, order: { siblings } }: OrderedVersions)
   const lost = leaves
     .filter(([, version]) => version !== winner)
     .map(([index, version]) => ({ index, because: `${winner.id} ${compareRevisions(winner, version).because}` }));
-  const note = `${winner.id} is the winning revision, whenever it was written; other live leaves are hidden in _conflicts until the application deletes them`;
+  const note = `${winner.id} is the winning revision, whenever it was written. Other live leaves are hidden in _conflicts until the application deletes them`;
   return { strategy: 'couchdb', merged: winner.value, lost, note };
 }
 

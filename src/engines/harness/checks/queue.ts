@@ -76,7 +76,7 @@ function findLost(run: RecordedRun): Finding[] {
   if (missing.length <= excused) return [];
   return mergeFindings(missing, 'lost', (first) => {
     const more = missing.length > 1 ? ` (and ${missing.length - 1} more)` : '';
-    const excuse = excused > 0 ? `; dequeues with an unknown outcome explain at most ${excused} of them` : '';
+    const excuse = excused > 0 ? `. Dequeues with an unknown outcome explain at most ${excused} of them` : '';
     return (
       `the message ${messageOf(first)} was lost${more}: ${describeAcknowledgment(run, first)}, and no dequeue returned ` +
       `it, although the queue was drained${excuse}${describeNextFault(run, first.endMs ?? first.startMs, 'the acknowledgment')}`

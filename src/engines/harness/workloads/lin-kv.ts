@@ -41,7 +41,7 @@ export const linKvRw: Workload = {
 
 export function casNotes(attempts: number, succeeded: number): string[] {
   if (attempts === 0 || succeeded > 0) return [];
-  return ['No cas succeeded, so compare-and-set was not tested; the workload lin-kv-rw omits it.'];
+  return ['No cas succeeded, so compare-and-set was not tested. The workload lin-kv-rw omits it.'];
 }
 
 function registerSource({ rng, keys = KEYS }: WorkloadOptions, hasCas: boolean): RequestSource {

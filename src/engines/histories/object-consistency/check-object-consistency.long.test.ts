@@ -100,7 +100,7 @@ describe('a violation', () => {
       violation: {
         model: 'causal',
         sentence:
-          'process c read x=1 (line 7) after x=2 had overwritten that value: process a wrote x=1 (line 1), then wrote y=1 (line 2); process b read y=1 (line 3), then wrote x=2 (line 4); process c read x=2 (line 5), then read x=1 (line 7)',
+          'process c read x=1 (line 7) after x=2 had overwritten that value. Process a wrote x=1 (line 1), then wrote y=1 (line 2). Process b read y=1 (line 3), then wrote x=2 (line 4). Process c read x=2 (line 5), then read x=1 (line 7)',
         operations: operations.filter(({ id }) => id !== 5),
       },
       not: ['causal'],
@@ -117,7 +117,7 @@ describe('a violation', () => {
       strongestNotRuledOut: ['causal-memory', 'causal-convergence'],
     });
     expect(result.violation?.sentence).toBe(
-      'these operations form a cycle, in which each must precede the next: process a wrote x=1 (line 1), then read y=null (line 2); process b wrote y=1 (line 3) after that, or the read would have observed the write, then read x=null (line 4); process a wrote x=1 (line 1) after that, or the read would have observed the write',
+      'these operations form a cycle, in which each must precede the next. Process a wrote x=1 (line 1), then read y=null (line 2). Process b wrote y=1 (line 3) after that, or the read would have observed the write, then read x=null (line 4). Process a wrote x=1 (line 1) after that, or the read would have observed the write',
     );
   });
 });

@@ -3,6 +3,7 @@
  * them.
  */
 
+import { capitalize } from '../../../kernel/format.ts';
 import type { History, Operation, Value } from '../history.ts';
 import { type OperationLabels, sourceLabels } from '../linearizability/explain-violation.ts';
 import { show } from '../values.ts';
@@ -23,7 +24,7 @@ export function explainConflict(conflict: RegisterConflict, table: RegisterTable
   const formatter = new StepFormatter(table, history);
   const preamble = conflict.isOnlyChoice
     ? ''
-    : 'no assignment of reads to the duplicate writes is consistent; assuming each read observed the latest write, ';
+    : 'no assignment of reads to the duplicate writes is consistent. Assuming each read observed the latest write, ';
   const links = mergeProcessOrder(linksOf(conflict));
   const steps = new Set(links.flatMap(({ from, to }) => [from, to]));
   if (conflict.kind !== 'cycle') steps.add(conflict.read);
@@ -36,8 +37,8 @@ function sentenceOf(conflict: RegisterConflict, links: readonly Link[], formatte
   if (conflict.kind === 'unwritten') return `${formatter.describe(conflict.read)}, which had not been written`;
   const narrative = formatter.describePath(links);
   if (conflict.kind === 'cycle')
-    return `these operations form a cycle, in which each must precede the next: ${narrative}`;
-  return `${formatter.describe(conflict.read)} after ${formatter.writtenValue(conflict.by)} had overwritten that value: ${narrative}`;
+    return `these operations form a cycle, in which each must precede the next. ${capitalize(narrative)}`;
+  return `${formatter.describe(conflict.read)} after ${formatter.writtenValue(conflict.by)} had overwritten that value. ${capitalize(narrative)}`;
 }
 
 /** The path around the cycle, or from the observed write through the overwriting write to the read. */
@@ -115,13 +116,13 @@ class StepFormatter {
       case 'process':
         return `, then ${this.verb(to)}`;
       case 'read':
-        return `; ${this.describe(to)}`;
+        return `. ${capitalize(this.describe(to))}`;
       case 'seen':
-        return `; ${this.describe(reason.by)}${reason.by === to ? '' : `, then ${this.verb(to)}`}`;
+        return `. ${capitalize(this.describe(reason.by))}${reason.by === to ? '' : `, then ${this.verb(to)}`}`;
       case 'replaces':
-        return `; ${this.describe(to)} after that, or the read would have observed the write`;
+        return `. ${capitalize(this.describe(to))} after that, or the read would have observed the write`;
       default:
-        return `; ${this.describe(to)} after that, because ${this.process(reason.by)} read that value later (${this.location(reason.by)})`;
+        return `. ${capitalize(this.describe(to))} after that, because ${this.process(reason.by)} read that value later (${this.location(reason.by)})`;
     }
   }
 

@@ -1,4 +1,5 @@
 /** Explains a cycle by giving, for each edge, the observation that orders its two transactions. */
+import { capitalize } from '../../../kernel/format.ts';
 import { bisect } from '../bisect.ts';
 import { type Anomaly, type EdgeKind, type ExplainedEdge, show } from './anomaly.ts';
 import { type EdgeList, INFERRED, PROCESS, REALTIME, RW, WR, WW } from './edge-list.ts';
@@ -51,7 +52,7 @@ export function explainCycle(
     ...(pattern === undefined ? {} : { pattern }),
     transactions: [...names.keys()],
     cycle,
-    text: `${cycle.map(({ reason }) => reason).join('; ')}: a contradiction`,
+    text: `${cycle.map(({ reason }) => capitalize(reason)).join('. ')}. This is a contradiction`,
   };
 }
 

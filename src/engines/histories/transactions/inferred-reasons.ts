@@ -67,9 +67,9 @@ function describeInference(problem: CommitProblem, step: Step, pair: WritePair, 
   const later = versionInstalled(problem, pair.after, pair.key);
   const first = describeWrite(table, earlier);
   const second = describeWrite(table, later);
-  const reason = 'the other order would contradict what was read';
-  if (step.kind & RW) return `${a} saw the ${first}, and ${b}'s ${second} must come after that write: ${reason}`;
-  return `the ${first} must come before the ${second}: ${reason}`;
+  const reason = 'The other order would contradict what was read';
+  if (step.kind & RW) return `${a} saw the ${first}, and ${b}'s ${second} must come after that write. ${reason}`;
+  return `the ${first} must come before the ${second}. ${reason}`;
 }
 
 export function explainRefutation(

@@ -113,7 +113,7 @@ function addRead(context: Context, t: number, key: number, value: Value): void {
   if (table.ambiguous[version] || value === null) {
     const name = show(table.keys[key] ?? null);
     context.caveats.add(
-      `${show(value)} was ${value === null ? 'written to' : 'written more than once to'} key ${name}; values must be unique`,
+      `${show(value)} was ${value === null ? 'written to' : 'written more than once to'} key ${name}, but values must be unique`,
     );
     // The read cannot be attributed, so any of the open writers may have committed.
     for (const other of context.versionsOf(key)) if (table.ambiguous[other]) assumeCommittedIfOpen(context, other);
@@ -122,7 +122,7 @@ function addRead(context: Context, t: number, key: number, value: Value): void {
   if (table.outcome[writer] === FAILED) {
     context.leftOver ??= context.options.hasRealTime === false ? new Set() : leftOverVersions(table);
     if (context.leftOver.has(version)) {
-      const detail = 'which had not been written yet when it was first read; it may be left over from an earlier run';
+      const detail = 'which had not been written yet when it was first read. It may be left over from an earlier run';
       logReadAnomaly(context, 'unwritten-read', [t], key, value, detail);
       return;
     }

@@ -20,6 +20,8 @@ export interface Finding {
   readonly score: number;
   /** One sentence that describes the failure and names the affected nodes. */
   readonly cause: string;
+  /** A clause with the explanations between which the logs cannot decide. */
+  readonly possibleCauses?: string;
   readonly nodes: readonly number[];
   readonly fromMs: number;
   readonly untilMs: number;

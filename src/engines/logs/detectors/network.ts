@@ -60,7 +60,7 @@ function partitionFinding(
   const peerNames = formatNodes(apart, names);
   const cause = isPartial
     ? `${nodeName} and ${peerNames} could not reach each other, while ${formatNodes(reached.length > 0 ? reached : thirdParties, names)} ${reached.length > 0 ? 'reached both' : 'lost neither'}`
-    : `${nodeName} was partitioned from ${peerNames}${untilMs > fromMs ? ` for ${formatSpan(untilMs - fromMs)}` : ''}; both sides kept running`;
+    : `${nodeName} was partitioned from ${peerNames}${untilMs > fromMs ? ` for ${formatSpan(untilMs - fromMs)}` : ''}, while both sides kept running`;
   return {
     mode: isPartial ? 'partial_partition' : 'network_partition',
     basis: isOneLink && reached.length === 0 ? 'hint' : 'logs',

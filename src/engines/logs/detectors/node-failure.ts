@@ -61,7 +61,7 @@ function crashFinding(group: readonly NodeFault[], situation: Situation, facts: 
   }
   if (successor !== undefined) {
     const subject = nodes.length === 1 ? `${nodeNames}, the leader,` : `${nodeNames}, including the leader,`;
-    const cause = `${subject} died; ${names.names[successor.about]} took over`;
+    const cause = `${subject} died, after which ${names.names[successor.about]} took over`;
     return {
       ...common,
       mode: 'node_crash_leader_failover',

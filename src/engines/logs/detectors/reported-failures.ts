@@ -81,7 +81,7 @@ const RULES: readonly Rule[] = [
     isHint: true,
     score: 0.65,
     description: 'recovered from an unclean shutdown',
-    confirmWith: 'how its previous run ended; a start from a backup or a state transfer logs this too',
+    confirmWith: 'how its previous run ended, because a start from a backup or a state transfer logs this too',
   },
   {
     mode: 'node_crash',
@@ -404,7 +404,7 @@ const RULES: readonly Rule[] = [
     kinds: ['rollback'],
     score: 0.76,
     description:
-      'rolled back writes that it had accepted as leader and the next leader does not have; they are kept in files under rollback/',
+      'rolled back writes that it had accepted as leader and the next leader does not have, and kept them in files under rollback/',
   },
   { mode: 'data_loss_risk', types: ['data_loss'], score: 0.75, description: 'reported that data may be lost' },
   {

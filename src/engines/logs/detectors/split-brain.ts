@@ -39,7 +39,7 @@ function reportedSplitBrain({ events, names }: Situation): readonly Finding[] {
   const cause =
     term === undefined
       ? `${formatNodes(nodes, names)} ran as separate partitions, so both sides may have served clients`
-      : `two leaders were seen in term ${term}, ${TWO_IN_ONE_TERM}`;
+      : `two leaders were seen in term ${term}, which consensus rules out`;
   const last = evidence.at(-1) ?? first;
   const healing = events.slice(events.findLastIndex(({ type }) => type === 'partition_detected')).find(isHealing);
   return [
@@ -47,7 +47,8 @@ function reportedSplitBrain({ events, names }: Situation): readonly Finding[] {
       mode: 'split_brain',
       basis: 'line',
       score: 0.96,
-      cause: healing === undefined ? cause : `${cause}; a later line reports that the partition healed`,
+      cause: healing === undefined ? cause : `${cause}, and a later line reports that the partition healed`,
+      ...(term !== undefined && { possibleCauses: CAUSES_OF_TWO_LEADERS }),
       nodes,
       fromMs: first.timeMs,
       untilMs: last.timeMs,
@@ -65,8 +66,8 @@ export function hasHealed({ mode, evidence }: Finding): boolean {
   return mode === 'split_brain' && evidence.filter(isEvent).some(isHealing);
 }
 
-const TWO_IN_ONE_TERM =
-  'which consensus rules out, so a vote was lost in a restart, two nodes share an identity, these are different groups, or a label is stale';
+const CAUSES_OF_TWO_LEADERS =
+  'either a vote was lost in a restart, two nodes share an identity, these are different groups, or a label is stale';
 
 function twoLeadersInOneTerm({ leaderships, names }: Situation): readonly Finding[] {
   const byTerm = new Map<string, LeadershipPeriod>();
@@ -79,7 +80,7 @@ function twoLeadersInOneTerm({ leaderships, names }: Situation): readonly Findin
       continue;
     }
     const nodes = [other.leader, leadership.leader];
-    const cause = `${formatNodes(nodes, names)} both led term ${leadership.term}, ${TWO_IN_ONE_TERM}`;
+    const cause = `${formatNodes(nodes, names)} both led term ${leadership.term}, which consensus rules out`;
     return [
       {
         mode: 'split_brain',
@@ -87,6 +88,7 @@ function twoLeadersInOneTerm({ leaderships, names }: Situation): readonly Findin
         basis: 'hint',
         score: 0.9,
         cause,
+        possibleCauses: CAUSES_OF_TWO_LEADERS,
         nodes,
         fromMs: other.fromMs,
         untilMs: leadership.fromMs,
@@ -129,7 +131,7 @@ function overlappingPrimaries(situation: Situation): readonly Finding[] {
     if (wasDown || demoted === undefined || demoted.timeMs - next.fromMs < HANDOVER_MS) continue;
     const resync = fullResyncs(situation).find(old.leader, since(demoted.timeMs));
     const evidence: readonly IncidentEvent[] = [next.event, demoted, ...(resync === undefined ? [] : [resync])];
-    const cause = `${names.names[old.leader]} stayed primary after ${names.names[next.leader]} was promoted; the writes that it accepted until it was demoted are lost`;
+    const cause = `${names.names[old.leader]} stayed primary after ${names.names[next.leader]} was promoted, so the writes that it accepted until it was demoted are lost`;
     return [
       {
         mode: 'split_brain',

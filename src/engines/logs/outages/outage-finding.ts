@@ -194,7 +194,7 @@ export function describeTrigger(outage: LoggedOutage, { writers, names }: Situat
     coordinator_lost: `${subject} could not reach its coordinator, and lost its role`,
     unknown: isReplicaStall ? `${subject} stopped replicating` : `${subject} was lost for an unknown reason`,
   };
-  const takeover = leaderAfter === leaderBefore ? '' : `; ${name(leaderAfter)} took over`;
+  const takeover = leaderAfter === leaderBefore ? '' : `, after which ${name(leaderAfter)} took over`;
   const role = nodes.length === 1 && leaderBefore !== undefined ? subject : formatNodes(nodes, names);
   if (outage.requests !== undefined) return `requests to ${outage.requests.service} failed${takeover}`;
   if (basis !== 'failover')

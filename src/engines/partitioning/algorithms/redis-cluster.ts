@@ -18,7 +18,7 @@ export const redisCluster: PlacementAlgorithm = (nodes) => {
     table: owners,
     isReassigned: true,
     assumption:
-      'All nodes are assumed to be masters with the slots that redis-cli --cluster create assigns; CLUSTER SLOTS shows the actual owners.',
+      'All nodes are assumed to be masters with the slots that redis-cli --cluster create assigns. CLUSTER SLOTS shows the actual owners.',
     lookup: (key) => {
       const crc = keyCrc(key, 0, key.length);
       return { slot: crc % SLOTS, crc16: `0x${crc.toString(16).toUpperCase().padStart(4, '0')}` };

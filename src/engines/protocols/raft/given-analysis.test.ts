@@ -106,7 +106,7 @@ describe('an entry', () => {
       { term: 3, log: [1, 3], role: 'leader' },
       { term: 3, log: [1, 3] },
     ]);
-    expect(entries[1]).toMatch(/^2:2: can only be lost: on n1, and no node that has it can lead; n2 leads term 3/);
+    expect(entries[1]).toMatch(/^2:2: can only be lost: on n1, and no node that has it can lead\. n2 leads term 3/);
     expect(repair).toContain('n1 is follower in term 3');
     expect(repair.at(-1)).toBe('All reachable logs match that of n2, leader of term 3; its commit index is 2 of 2.');
   });

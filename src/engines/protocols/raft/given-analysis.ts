@@ -286,8 +286,8 @@ function describeOutlook(
     votingHolders.length >= majority && isOld
       ? ' A majority has it, but it is from an earlier term and is not safe until a current-term entry follows it on a majority (section 5.4.2).'
       : '';
-  if (kept === undefined) return `can only be lost: ${on}, and no node that has it can lead; ${lossScenario}.${caveat}`;
-  return `can still commit: ${on}, and ${describeLeadership(cluster, kept, 'with it')}; can be lost: ${lossScenario}.${caveat}`;
+  if (kept === undefined) return `can only be lost: ${on}, and no node that has it can lead. ${lossScenario}.${caveat}`;
+  return `can still commit: ${on}, and ${describeLeadership(cluster, kept, 'with it')}. It can be lost: ${lossScenario}.${caveat}`;
 }
 
 function describeLeadership(cluster: GivenCluster, leadership: Leadership, qualifier: string): string {

@@ -59,7 +59,7 @@ export const WORKER_SETTINGS: WorkerOptions['settings'] = {
       },
       retryAfter: { kind: 'followed' },
       defaultMaxDelayMs: Infinity,
-      notes: ['Every worker of the queue needs these settings; throw UnrecoverableError for non-retryable errors.'],
+      notes: ['Every worker of the queue needs these settings. Throw UnrecoverableError for non-retryable errors.'],
     };
   },
 );

@@ -84,7 +84,7 @@ function errorDifferences(
   const missing = retryOn.filter((error) => !retriedErrors.includes(error));
   const requested = withImpliedErrors(retryOn);
   const surplus = (attempts === 1 ? [] : retriedErrors).filter((error) => !requested.includes(error));
-  const caveat = surplus.some(mayHaveTakenEffect) ? '; the operation may have taken effect by then' : '';
+  const caveat = surplus.some(mayHaveTakenEffect) ? '. The operation may have taken effect by then' : '';
   return [
     ...(missing.length > 0 ? [`${title} does not retry on ${missing.join(', ')}.`] : []),
     ...(surplus.length > 0

@@ -112,7 +112,7 @@ function notes(policy: RetryPolicy): string[] {
       : []),
     ...(deadlineMs === undefined
       ? [
-          `The route times out after ${routeMs / 1000} s${(attemptTimeoutMs ?? 0) * maxAttempts > routeMs ? ', before all attempts could time out' : ''}; set deadline_ms to change that.`,
+          `The route times out after ${routeMs / 1000} s${(attemptTimeoutMs ?? 0) * maxAttempts > routeMs ? ', before all attempts could time out' : ''}. Set deadline_ms to change that.`,
         ]
       : []),
     ...(hedgeAfterMs === undefined

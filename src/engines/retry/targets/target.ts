@@ -286,5 +286,5 @@ function describeOmissions(
   ];
 }
 
-const NOT_IDEMPOTENT = 'because the operation is not idempotent; an idempotency key would make it so.';
+const NOT_IDEMPOTENT = 'because the operation is not idempotent. An idempotency key would make it so.';
 const UNAVAILABLE = 'unavailable (HTTP 503, gRPC UNAVAILABLE)';

@@ -1,4 +1,5 @@
 /** Formats faults for users. */
+import { formatList } from '../../../kernel/format.ts';
 import type { DescribeFault, Fault, NodeSelector } from '../../protocols/kit/fault.ts';
 
 export const describeFault: DescribeFault = (fault, names) => `${describeEffect(fault, names)} ${describeSpan(fault)}`;
@@ -54,7 +55,7 @@ function describePartition(
 
 function describeNodes(nodes: readonly NodeSelector[], names: readonly string[]): string {
   const labels = nodes.map((node) => (typeof node === 'number' ? (names[node] ?? `node ${node}`) : `the ${node}`));
-  return labels.join(', ');
+  return formatList(labels);
 }
 
 function describeSpan({ atMs, untilMs }: Fault): string {

@@ -42,7 +42,7 @@ test.each([
   ['one-node-down', ['the follower down from 2000 to 5000 ms']],
   ['leader-lost', ['the leader down from 2000 ms on']],
   ['f-nodes-down', ['the minority down from 2000 to 5000 ms']],
-  ['f-plus-one-nodes-down', ['n1, n2, n3 down from 2000 to 5000 ms']],
+  ['f-plus-one-nodes-down', ['n1, n2 and n3 down from 2000 to 5000 ms']],
   ['minority-partition', ['the other-minority partitioned from 2000 to 5000 ms']],
   ['majority-partition', ['the minority partitioned from 2000 to 5000 ms']],
   ['asymmetric-partition', ['the leader partitioned (outbound only) from 2000 to 5000 ms']],

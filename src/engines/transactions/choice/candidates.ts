@@ -104,7 +104,7 @@ export const CANDIDATES: readonly Candidate[] = [
   ),
   candidate(
     'outbox',
-    'The other steps run later and cannot be rejected; delivery is at least once, so each participant needs an inbox.',
+    'The other steps run later and cannot be rejected. Delivery is at least once, so each participant needs an inbox.',
     () => 0,
     noLocalTransaction,
     [

@@ -19,7 +19,7 @@ export function commitRules(participants: readonly Participant[]): readonly Rule
         canPrepare(participant) === false
           ? {
               why: `${participant} cannot prepare, so its yes vote would not survive a crash.`,
-              fix: 'If the participant only reads, keep it outside the transaction; otherwise use a saga, or write to it through an outbox after the commit.',
+              fix: 'If the participant only reads, keep it outside the transaction. Otherwise use a saga, or write to it through an outbox after the commit.',
             }
           : undefined,
     },

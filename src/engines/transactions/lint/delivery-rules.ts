@@ -25,12 +25,12 @@ const KAFKA_DUPLICATE = {
 
 export const EXTERNAL_DUPLICATE = {
   why: 'An external effect cannot be exactly once by itself: a crash between the effect and its record repeats it.',
-  fix: 'Pass an idempotency key if the provider deduplicates by it; otherwise choose between a duplicate and a loss.',
+  fix: 'Pass an idempotency key if the provider deduplicates by it. Otherwise choose between a duplicate and a loss.',
 };
 
 const DUPLICATE_EFFECT = {
   why: 'If the response is lost, the step is retried and takes effect twice.',
-  fix: 'Record the idempotency key in the transaction that does the work, and answer duplicate requests from that record. Without such a transaction, query the outcome before a retry; if that is impossible, choose between a duplicate and a loss.',
+  fix: 'Record the idempotency key in the transaction that does the work, and answer duplicate requests from that record. Without such a transaction, query the outcome before a retry. If that is impossible, choose between a duplicate and a loss.',
 };
 
 export const MISSING_TIMEOUT: Rule = {

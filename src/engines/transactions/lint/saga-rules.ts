@@ -31,7 +31,7 @@ export const SAGA_RULES: readonly Rule[] = [
       const pivot = pivotBefore(steps, index);
       if (kind !== 'pivot' || pivot?.kind !== 'pivot') return undefined;
       return {
-        why: `${pivot.name} has already decided the saga; if ${name} is then rejected, the saga stays incomplete.`,
+        why: `${pivot.name} has already decided the saga. If ${name} is then rejected, the saga stays incomplete.`,
         fix: `Keep one pivot: make ${name} retriable, or give ${pivot.name} a compensation.`,
       };
     },

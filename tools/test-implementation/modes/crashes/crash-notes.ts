@@ -18,7 +18,7 @@ export function describeCoverage({ states, calls, isExhaustive }: Coverage, mode
   const scope = `${plural(states, 'crash state')} that one run with ${plural(calls, 'file operation')} can leave on ${model}`;
   return isExhaustive
     ? `Recovery succeeded from all ${scope}.`
-    : text`Recovery succeeded from a sample of ${scope}; ${arg('crash_states')} raises the limit.`;
+    : text`Recovery succeeded from a sample of ${scope}. ${arg('crash_states')} raises the limit.`;
 }
 
 export function keptNotes({ keep }: TestRequest, [first, ...others]: readonly string[]): Additions {

@@ -26,7 +26,7 @@ test.each([
     expect(outages).toMatchObject([{ trigger, node: 'n0', length_s: seconds(3), lost_writes: 0, ...leaders }]);
     expect(outages?.[0]?.start_s).toEqual(seconds((faults[0]?.from_ms ?? 0) / 1_000));
     expect(summary).toMatch(
-      /^No violation [^.]*\. Writes stopped for [\d.]+ s after n0 was \w+; n1 took over from n0\./,
+      /^No violation [^.]*\. Writes stopped for [\d.]+ s after n0 was \w+, after which n1 took over from n0\./,
     );
   }
 });

@@ -35,31 +35,31 @@ export function waiverNotes({ run, faults, simulator: { profile, plan } }: Simul
     ...onInvariants,
     ...when(
       exceedsMinority && crashed === undefined,
-      text`The scenario crashes ${crashedMax} of ${nodes} nodes; if the design tolerates only a minority, pass ${arg('max_crashed', 'minority')}.`,
+      text`The scenario crashes ${crashedMax} of ${nodes} nodes. If the design tolerates only a minority, pass ${arg('max_crashed', 'minority')}.`,
     ),
     ...when(
       isVolatile,
-      text`A restarted node does not read the files that it wrote; if it need not survive a crash, pass ${arg('skip_faults', 'kill')}.`,
+      text`A restarted node does not read the files that it wrote. If it need not survive a crash, pass ${arg('skip_faults', 'kill')}.`,
     ),
     ...when(
       !isVolatile && !profile.syncsDisk && hasDefault('power-loss'),
-      text`The program never syncs its files; if it need not survive a power loss, pass ${arg('skip_faults', 'power-loss')}.`,
+      text`The program never syncs its files. If it need not survive a power loss, pass ${arg('skip_faults', 'power-loss')}.`,
     ),
     ...when(
       hasDefault('duplicate'),
-      text`The scenario duplicates a message; if the transport never does, pass ${arg('skip_faults', 'duplicate')}.`,
+      text`The scenario duplicates a message. If the transport never does, pass ${arg('skip_faults', 'duplicate')}.`,
     ),
     ...when(
       used.has('clock-skew') && skewMs === undefined,
-      text`The scenario offsets a wall clock; if the design assumes a smaller skew, set ${arg('clock_skew_ms')} to its bound.`,
+      text`The scenario offsets a wall clock. If the design assumes a smaller skew, set ${arg('clock_skew_ms')} to its bound.`,
     ),
     ...when(
       used.has('clock-drift') && drift === undefined,
-      text`The scenario lets a clock drift; if the design assumes less drift, set ${arg('clock_drift')} to its bound.`,
+      text`The scenario lets a clock drift. If the design assumes less drift, set ${arg('clock_drift')} to its bound.`,
     ),
     ...when(
       hasDefault('clock-jump') && findings.some(({ kind }) => kind === 'answered-alone'),
-      text`The scenario moves a clock ahead; if reads rely on leases, pass ${arg('majority_for', 'writes')}.`,
+      text`The scenario moves a clock ahead. If reads rely on leases, pass ${arg('majority_for', 'writes')}.`,
     ),
     ...when(
       isStalled && crashed === undefined && crashedMax > 0 && !exceedsMinority,
@@ -79,7 +79,7 @@ export function minorityWarnings({ tally: { minorityReads = 0, minorityWrites = 
   ];
   return when(
     counts.length > 0,
-    text`Warning: ${formatList(counts)} succeeded before reaching a majority, although no history showed harm; ${majorityWaiver(minorityWrites > 0)}.`,
+    text`Warning: ${formatList(counts)} succeeded before reaching a majority, although no history showed harm: ${majorityWaiver(minorityWrites > 0)}.`,
   );
 }
 
@@ -100,7 +100,7 @@ export function reachNotes({ faults, tally, simulator: { plan, profile } }: Simu
     ...when(unselected.length > 0, `Faults not used: ${unselected.map(preferredFaultName).join(', ')}.`),
     ...when(
       crashedRoles !== undefined && !profile.writesFiles,
-      text`No node was crashed, because the program keeps no state on disk; if it recovers from its peers, pass ${arg('max_crashed', 'minority')}.`,
+      text`No node was crashed, because the program keeps no state on disk. If it recovers from its peers, pass ${arg('max_crashed', 'minority')}.`,
     ),
     ...spared.map(({ name }) => `The role ${name} was not crashed, because it keeps no state on disk.`),
   ];

@@ -92,7 +92,7 @@ function violationAnswer(first: Finding, outcome: SimulationOutcome): Answer {
   const found =
     faults === undefined
       ? `The scenario fails with seed ${run.schedule.seed}, after ${plural(tally.schedules ?? 0, 'run')}.`
-      : `Found after ${count(tally.schedules, 'simulated schedule')}; the scenario that reproduces it has ${steps}.`;
+      : `Found after ${count(tally.schedules, 'simulated schedule')}. The scenario that reproduces it has ${steps}.`;
   const cut = shrinking?.isComplete === false ? 'Shrinking ran out of time.' : undefined;
   const rate = repeats.runs > 1 ? `${repeats.failed} of ${repeats.runs} searches failed.` : undefined;
   const answer = describeFindings(first, run.findings.slice(1), run.plan.nodes);
@@ -114,9 +114,9 @@ function holdsOutcome(outcome: SimulationOutcome): string {
   const sizes = formatList(simulator.sizes.map(String), 'or');
   const elections = tally.elections === 0 ? '' : `, ${count(tally.elections, 'election')}`;
   return (
-    `${opening} in ${count(tally.schedules, 'schedule')} on ${sizes} ${sizes === '1' ? 'node' : 'nodes'}: ` +
-    `${spellOutDuration(tally.simulatedMs ?? 0)} of simulated time, ${count(tally.ok, 'successful request')}${elections} and ` +
-    `${count(exercisedBy(outcome).faults, 'fault')}; other schedules may still fail.`
+    `${opening} in ${count(tally.schedules, 'schedule')} on ${sizes} ${sizes === '1' ? 'node' : 'nodes'}. ` +
+    `They had ${spellOutDuration(tally.simulatedMs ?? 0)} of simulated time, ${count(tally.ok, 'successful request')}${elections} and ` +
+    `${count(exercisedBy(outcome).faults, 'fault')}. Other schedules may still fail.`
   );
 }
 

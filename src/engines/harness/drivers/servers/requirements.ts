@@ -89,7 +89,7 @@ export function relayRequirement(testRun: TestRun): Requirement {
   if (peerTraffic !== 0 || servers?.network?.kind === 'namespaces') return requirement;
   return {
     isMet: requirement.isMet,
-    missing: `The ${faultNames(kindsWithoutTraffic(testRun))} hit no traffic, because no server connected to a relay; they probably announce their own addresses`,
+    missing: `The ${faultNames(kindsWithoutTraffic(testRun))} hit no traffic, because no server connected to a relay. They probably announce their own addresses`,
     remedy: text`make them use the addresses in {peers} or {cluster}, use network namespaces, or limit ${arg('faults')} to pause and kill`,
   };
 }
