@@ -45,7 +45,7 @@ test.each([
   [
     race([changed('cron', 1, 0), changed('jobs', 2, 1), extra('stays')], [409]),
     'stays',
-    'both requests got 201; in any serial order one gets 409. The cause is a stale read of rooms (an extra row in stays: {"id":2})',
+    'both requests got 201, but in any serial order one gets 409. The cause is a stale read of rooms (an extra row in stays: {"id":2})',
   ],
   [
     race([extra('stays'), changed('rooms', 5, 9)], [409, 201]),
@@ -75,7 +75,7 @@ test('the second use of a link is an extra success, although a redirect refuses 
   const outcome = outcomeOf(['rooms', 'stays'], ['rooms']);
   const stay = { ...extra('stays'), got: { id: '?', agent: '', until: '2030-05-01T10:00:00.02+00:00' } };
   expect(describeHarm({ ...race([extra('rooms'), stay], [302]), outcome }, PLAN, 'rooms')).toBe(
-    'both requests got 201; in any serial order one gets 302. The cause is a stale read of rooms (an extra row in stays)',
+    'both requests got 201, but in any serial order one gets 302. The cause is a stale read of rooms (an extra row in stays)',
   );
 });
 

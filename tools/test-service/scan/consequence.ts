@@ -118,7 +118,7 @@ function describeClients(run: ServiceRun): string | undefined {
   const refusal = run.serialResponses?.flat().some(({ ok, status: code }) => !ok && Number(code) < 400)
     ? 'is refused'
     : `gets ${formatList(refusals.map(String), 'or')}`;
-  return `${isPair ? 'both' : successes.length} requests ${other ? 'succeeded' : `got ${status}`}; in any serial order one${isPair ? '' : ' of them'} ${refusal}`;
+  return `${isPair ? 'both' : successes.length} requests ${other ? 'succeeded' : `got ${status}`}, but in any serial order one${isPair ? '' : ' of them'} ${refusal}`;
 }
 
 function describeRead(conflict: Conflict | undefined): string {

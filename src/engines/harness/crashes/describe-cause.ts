@@ -11,7 +11,7 @@ export function describeCause(history: FileHistory, failure: CrashFailure<unknow
   const { state, cause } = failure;
   const [firstLost] = state.lost;
   return [
-    ...(cause === undefined ? [] : [`Cause: ${cause.kind}; ${explainClass(history, cause, firstLost)}`]),
+    ...(cause === undefined ? [] : [`Cause (${cause.kind}): ${explainClass(history, cause, firstLost)}`]),
     ...(cause?.isFixedBySync === true && firstLost !== undefined ? syncAdvice(history, cause, firstLost) : []),
     ...describeKills(history, failure),
   ].map((sentence) => `${sentence}.`);

@@ -44,16 +44,16 @@ describe.runIf(process.platform === 'linux')('a crash test', () => {
   });
 
   test.each([
-    [SAFE.replace('sync tmp;', ''), /missing order; rename\(tmp, data\) reached.*An fsync of tmp .*auto_da_alloc/],
+    [SAFE.replace('sync tmp;', ''), /missing order\): rename\(tmp, data\) reached.*An fsync of tmp .*auto_da_alloc/],
     [
       SAFE.replace('sync .;', ''),
       /early acknowledgment.*An fsync of the data directory.*killed between two calls recovers/,
     ],
     [
       SAFE.replace('mv', 'rm data; mv'),
-      /not atomic; the files are invalid after unlink\(data\).*killed process is enough/,
+      /not atomic\): the files are invalid after unlink\(data\).*killed process is enough/,
     ],
-    ['echo new >data; sync data; echo done', /not atomic; the files are invalid after truncate\(data, 0\)/],
+    ['echo new >data; sync data; echo done', /not atomic\): the files are invalid after truncate\(data, 0\)/],
     ['echo new 1<>data; echo done; sync data', /early acknowledgment.*An fsync of data /],
     [`echo done; ${SAFE}`, /early acknowledgment.*before it had written it\. A killed process is enough/],
   ])('names the cause of the bug in %s', async (script, text) => {
@@ -62,7 +62,7 @@ describe.runIf(process.platform === 'linux')('a crash test', () => {
 
   test.each([
     [100, 'holds', /No append or overwrite was torn/],
-    [1500, 'violated', /torn write; only a part of write\(data, 1500 bytes at 3000\)(?!.*An fsync)/],
+    [1500, 'violated', /torn write\): only a part of write\(data, 1500 bytes at 3000\)(?!.*An fsync)/],
   ])('a log that rejects a partial entry of %i bytes %s', async (size, verdict, text) => {
     const script = `for i in 1 2 3 4 5 6; do head -c ${size} /dev/zero >>data; sync data; echo $i; done`;
     const recover = shell(`[ $(($(wc -c <data) % ${size})) = 0 ]`);
@@ -74,7 +74,7 @@ describe.runIf(process.platform === 'linux')('a crash test', () => {
     [
       'm[4096] = 1; m[0] = 1; m.flush(4096, 1); m.flush(0, 1)',
       'violated',
-      /missing order; mmap store\(data, 4096 bytes at 0\)/,
+      /missing order\): mmap store\(data, 4096 bytes at 0\)/,
     ],
     ['m[4096] = 1; m.flush(4096, 1); m[0] = 1; m.flush(0, 1)', 'holds', /observed only at syncs/],
   ])('a mapped pointer may reach the disk before its sync: %s', async (stores, verdict, text) => {
