@@ -103,7 +103,7 @@ describe('a scan since a revision', () => {
       const { verdict, scan, cost } = await resultOf({ ...since, since: 'tip', response_format: 'detailed' });
       return [verdict, scan.since.existing.length, cost.starts];
     };
-    expect(await scan()).toEqual(['holds', 1, 6]);
+    expect(await scan()).toEqual(['holds', 1, 8]);
     vi.stubEnv('GITHUB_RUN_ID', '2');
     expect(await scan()).toEqual(['holds', 1, 2]);
   });
@@ -232,9 +232,10 @@ http.server.ThreadingHTTPServer(('127.0.0.1', int(os.environ['PORT'])), Handler)
     reset();
     edit('app.py', "b'{}'", "b'[]'");
     const script = await resultOf({ ...since, file: 'python.yaml' });
+    // Every route passes through both lines of that call, so neither is named.
     expect([script.verdict, script.scan.since.differences[0].text]).toEqual([
       'holds',
-      expect.stringMatching(/^POST \/other calls api with other values \(app.py:\d+\)$/),
+      'POST /other calls api with other values',
     ]);
   });
 

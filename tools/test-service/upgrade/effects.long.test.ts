@@ -46,9 +46,10 @@ test.each([
     [],
   ],
 ])('on %s, the query of each tightened column finds exactly its offending rows', async (store, sql, enforced) => {
-  const { upgrade, summary, verdict } = await migrate(sql, {}, {}, store);
-  expect([verdict, summary]).toEqual(['unknown', expect.stringContaining('The code was not tested')]);
-  expect(summary.includes('Locks were not judged')).toBe(store !== 'postgres');
+  const { upgrade, summary, assumptions, verdict } = await migrate(sql, {}, {}, store);
+  const answer = [summary, ...assumptions].join(' ');
+  expect([verdict, answer]).toEqual(['unknown', expect.stringContaining('The code was not tested')]);
+  expect(answer.includes('Locks were not judged')).toBe(store !== 'postgres');
   const found = upgrade!.migration!.tightened.map(({ change, query }) => {
     const kind = change.split(' ')[0];
     return `select '${kind}' as kind, ${kind === 'unique' ? '5' : 'id'} as id from (${query}) q`;
@@ -83,11 +84,11 @@ test('a removal or deletion withholds holds until it is accepted', async () => {
 
 const INDEX = '-- By age.\ncreate index on users (age);';
 
-test('a blocking scan follows the outcome, and fails with strict unless it is accepted', async () => {
+test('a blocking scan is in the summary, and fails with strict unless it is accepted', async () => {
   const report = await migrate(INDEX);
   expect(report).toMatchObject({
     verdict: 'holds',
-    summary: expect.stringMatching(/^The migration from \S+ succeeded[^.]*\. The migration blocks writes of users/),
+    summary: expect.stringMatching(/^The migration from \S+ succeeded.*The migration blocks writes of users/),
   });
   const { id, ...blocking } = report.upgrade!.migration!.blocking[0]!;
   expect(blocking).toMatchObject({

@@ -168,7 +168,7 @@ test('a loss through a trigger or a cascade is reported', async () => {
     create trigger bump before update on a for each row execute function bump();`;
   const report = await migrate(schema, 'alter table a add n int; update a set n = 1; delete from b;');
   expect(idsOf(report)).toEqual(['deleted:b', 'overwritten:a.credit', 'overwritten:child.b']);
-  expect(report.summary).toContain('overwrites a.credit (through the trigger bump of a;');
+  expect(report.summary).toContain('overwrites a.credit (through the trigger bump of a,');
 });
 
 test('on SQLite, a statement inside the transaction of a command is read from its file', async () => {
@@ -194,7 +194,7 @@ test('a wider type loses nothing, and a floating-point type gets a query for lar
 test('on MariaDB, ON UPDATE overwrites its column in a backfill', async () => {
   const schema = 'create table a (id int primary key, edited datetime on update now());';
   const { summary } = await migrate(schema, 'alter table a add n int; update a set n = 1;', {}, 'mysql');
-  expect(summary).toContain('overwrites a.edited (through the trigger on_update(edited) of a;');
+  expect(summary).toContain('overwrites a.edited (through the trigger on_update(edited) of a,');
 });
 
 function trigger(store: string, table: string, event: string, sql: string): string {
@@ -218,7 +218,7 @@ test('a part that is gone or disabled is a removal, and a replaced one is only l
   const report = await migrate(schema, sql, { accepted: ['removed:a.grant()'] });
   const removed = ['a.default(name)', 'a.on_a', 'a.own', 'a.parent', 'a.row_security', 'c.credit', 'c.name', 'm.one'];
   expect(idsOf(report)).toEqual(removed.map((name) => `removed:${name}`));
-  expect(report.summary).toContain('redefines b.default(credit), b.narrow and b.own.');
+  expect(report.assumptions.join(' ')).toContain('redefines b.default(credit), b.narrow and b.own.');
 });
 
 test.each(STORES)('on %s, a write is reported if only the migration has broken it', async (store) => {
