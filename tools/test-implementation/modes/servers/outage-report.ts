@@ -43,11 +43,11 @@ function describeOutages(outages: readonly Outage[]): string[] {
   const [worst] = outages;
   if (worst === undefined) return [`Writes never stopped for ${formatSeconds(OUTAGE_MIN_MS / 1_000)}.`];
   const { trigger, node = 'all servers', leader_before: before, leader_after: after, lost_writes: lost = 0 } = worst;
-  const clauses = [`Writes stopped${describeLength([worst])}${trigger ? ` after ${node} ${CAUSES[trigger]}` : ''}`];
-  if (worst.ongoing === true) clauses.push('they had not resumed at the end');
-  if (before && after && before !== after) clauses.push(`${after} took over from ${before}`);
-  if (lost !== 0) clauses.push(`the cluster lost ${plural(Number(lost), 'acknowledged write')}`);
-  const first = `${clauses.join('; ')}.`;
+  const sentences = [`Writes stopped${describeLength([worst])}${trigger ? ` after ${node} ${CAUSES[trigger]}` : ''}`];
+  if (worst.ongoing === true) sentences.push('They had not resumed at the end');
+  if (before && after && before !== after) sentences.push(`${after} took over from ${before}`);
+  if (lost !== 0) sentences.push(`The cluster lost ${plural(Number(lost), 'acknowledged write')}`);
+  const first = `${sentences.join('. ')}.`;
   if (outages.length === 1) return [first];
   const allLost = outages.reduce((sum, outage) => sum + Number(outage.lost_writes ?? 0), 0);
   const loss = allLost > Number(lost) ? `, and the cluster lost ${allLost}` : '';

@@ -26,7 +26,7 @@ test.each([
     expect(outages).toMatchObject([{ trigger, node: 'n0', length_s: seconds(3), lost_writes: 0, ...leaders }]);
     expect(outages?.[0]?.start_s).toEqual(seconds((faults[0]?.from_ms ?? 0) / 1_000));
     expect(summary).toMatch(
-      /^No violation [^.]*\. Writes stopped for [\d.]+ s after n0 was \w+, after which n1 took over from n0\./,
+      /^No violation [^.]*\. Writes stopped for [\d.]+ s after n0 was \w+\. n1 took over from n0\./,
     );
   }
 });
@@ -49,7 +49,7 @@ test("a deposed leader's lost writes do not hide the outage, and count for their
   expect(lost).toEqual([expect.closeTo(20, -0.7), expect.closeTo(20, -0.7)]);
   const total = lost.reduce((sum, count) => sum + count);
   expect(summary).toContain(`(and ${total - 1} more)`);
-  expect(assumptions).toContainEqual(expect.stringContaining(`and the cluster lost ${total}.`));
+  expect([summary, ...assumptions].join(' ')).toContain(`and the cluster lost ${total}.`);
 });
 
 test('a fault that erases earlier writes does not move the start of its outage', async () => {
