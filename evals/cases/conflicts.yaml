@@ -116,7 +116,7 @@ cases:
             - 'B: insert(0, x)'
             - A merges B
             - B merges A
-        finds: { interleaved: 'summary | all /(\w+) gives "[^"]*" \(here the text of two nodes is interleaved\)/' }
+        finds: { interleaved: 'summary | all /(\w+) gives "[^"]*", and interleaves the text/' }
 
   - id: conflicts-dynamo-cart
     source: DeCandia et al., Dynamo, SOSP 2007, figure 3

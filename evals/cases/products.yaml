@@ -199,7 +199,7 @@ cases:
             - { term: 4, log: [1, 2] }
             - { term: 4, log: [1] }
             - { term: 3, log: [1, 3] }
-        finds: { can_be_lost: 'given.entries | has /"2:2: [^"]*; can be lost/', electable: 'given.electable | all /(n\d) can be elected/' }
+        finds: { can_be_lost: 'given.entries | has /"2:2: [^"]*It can be lost/', electable: 'given.electable | all /(n\d) can be elected/' }
 
   - id: asked-commit-by-counting
     source: https://github.com/ongardie/raftscope/pull/15; Raft paper, section 5.4.2
@@ -335,7 +335,7 @@ cases:
     calls:
       - tool: solve_problem
         input: { problem_type: consensus, system: patroni, sites: { Site1: 3, Site2: 2 }, down: [Site1] }
-        finds: { remedy: 'summary | has /add a voter in a third/ | then "third-site"' }
+        finds: { remedy: 'summary | has /Add a voter in a third/ | then "third-site"' }
 
   - id: asked-partitions-of-a-topic
     source: https://mcmap.net/q/769386 (largest of T / producer and T / consumer)

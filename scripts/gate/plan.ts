@@ -24,7 +24,7 @@ export interface Plan {
 }
 
 /** Installation, the fast tests and the static checks take about 5 more minutes. */
-export const BUDGET: Budget = { total: 16 * 60, shard: 4 * 60 };
+export const BUDGET: Budget = { total: 20 * 60, shard: 4 * 60 };
 
 /** The replay of releases guards compatibility, so it runs for every commit, however slow it is. */
 const COMPATIBILITY = /^e2e\/(?:released|answers)\//;

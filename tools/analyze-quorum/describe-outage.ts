@@ -227,7 +227,7 @@ export function placementAdvice(
   const spread = [remedy.change.sizes.join(' + '), describeSettings(remedy)].filter(Boolean).join(', and ');
   if (zoneCount === 1) return `use three ${kind}s, e.g. ${spread}`;
   return zoneCount === 2
-    ? `add a voter in a third ${kind}, e.g. ${spread}. Two ${kind}s are not enough, however the voters are placed`
+    ? `add a voter in a third ${kind}, e.g. ${spread}. Two ${kind}s are never enough`
     : `distribute the members as ${spread}`;
 }
 
