@@ -78,7 +78,7 @@ const EDITS: Readonly<Record<string, readonly [RegExp, Edit]>> = {
     (call, ids = '') => editNodes(call, ids, (node) => ({ ...node, priority: 2 })),
   ],
   membership: [
-    /make (.+?) a voting member/,
+    /make (.+?) (?:a )?voting member/,
     (call, ids = '') => editNodes(call, ids, ({ id, zone }) => ({ id, zone })),
   ],
   placement: [/(\d+(?: \+ \d+)+)/, (call, sizes = '') => spread(call, sizes.split(' + ').map(Number))],
