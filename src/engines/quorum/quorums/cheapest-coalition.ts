@@ -33,8 +33,7 @@ export function cheapestCoalition(
 }
 
 function mergeChoices(choices: readonly Choice[]): Choice {
-  const [only] = choices;
-  if (choices.length === 1 && only !== undefined) return only;
+  if (choices.length === 1) return choices[0] as Choice;
   let total = 0;
   const all: number[] = [];
   for (const { weight, leaves } of choices) {

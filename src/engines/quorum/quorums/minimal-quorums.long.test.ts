@@ -101,6 +101,13 @@ describe('large systems', () => {
     expect(quorums[1]).toEqual([...range(500), 501]);
   });
 
+  it('list a quorum of thousands of overlapping terms', () => {
+    const edges = range(6_000).map((index) => anyOf([node(index % 97), node(97 + (index % 89))]));
+    const { quorums, complete } = list(allOf(edges), 20, 100_000);
+    expect(complete).toBe(false);
+    expect(quorums).toEqual([range(97)]);
+  });
+
   it('count 1,000-node majorities exactly', () => {
     let expected = 1n;
     for (let k = 1n; k <= 501n; k++) expected = (expected * (1_001n - k)) / k;

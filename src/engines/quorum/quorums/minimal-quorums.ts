@@ -16,6 +16,8 @@ import { minimizeQuorum } from './smallest-quorum.ts';
 
 /** Step limit for the expansion. If the expansion fails, the remaining budget goes to a partial listing. */
 const EXPANSION_STEPS = 1_500_000;
+/** A stream nests a few calls per threshold, and more of them would overflow the stack. */
+const STREAM_THRESHOLDS_MAX = 1_000;
 const COUNT_STEPS = 1_000_000;
 const COUNT_CELLS_MAX = 2_000_000;
 
@@ -56,6 +58,7 @@ function listFromStream(expression: Expression, limit: number, budget: Budget): 
 
 /** Finds minimal quorums by treating every leaf as a distinct node. */
 function someQuorums(expression: Expression, limit: number, budget: Budget): readonly NodeSet[] {
+  if (thresholdsIn(expression) > STREAM_THRESHOLDS_MAX) return [anyQuorum(expression)];
   const { tree, nodeOfLeaf } = separateLeaves(expression);
   const stream = quorumStream(tree, budget);
   const found = new Map<string, NodeSet>();
@@ -68,6 +71,10 @@ function someQuorums(expression: Expression, limit: number, budget: Budget): rea
     found.set(quorum.join(), quorum);
   }
   return found.size === 0 ? [anyQuorum(expression)] : [...found.values()].sort(compareSets);
+}
+
+function thresholdsIn(expression: Expression): number {
+  return expression.kind === 'node' ? 0 : expression.children.reduce((sum, child) => sum + thresholdsIn(child), 1);
 }
 
 /** Copies the tree with a distinct node at every leaf. */

@@ -88,13 +88,26 @@ interface Split {
 
 function splitBySets({ needed, children, votes }: Threshold): Split | undefined {
   if (votes !== undefined || needed !== children.length) return undefined;
-  for (const [index, child] of children.entries()) {
+  for (const index of firstOverlap(children)) {
+    const child = children[index] as Expression;
     if (child.kind === 'node' || child.votes !== undefined || child.needed !== 1) continue;
     if (!child.children.every(isOneSet)) continue;
     const rest = allOf(children.toSpliced(index, 1));
     if (isSeparable(rest)) return { sets: child.children.map(nodesOf), rest };
   }
   return undefined;
+}
+
+/** The indices of two children that share a node. The others can be independent only without one of these. */
+function firstOverlap(children: readonly Expression[]): readonly number[] {
+  const owners = new Map<number, number>();
+  for (const [index, child] of children.entries()) {
+    for (const node of nodesOf(child)) {
+      const owner = owners.getOrInsert(node, index);
+      if (owner !== index) return [owner, index];
+    }
+  }
+  return [];
 }
 
 /** True if the expression is a node or an AND of nodes. */

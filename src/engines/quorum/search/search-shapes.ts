@@ -111,7 +111,8 @@ function forEachThreshold(
 ): boolean {
   const children: Shape[] = [];
   const choose = (remaining: Counts, remainingSize: number, previous: Cursor): boolean => {
-    if (remainingSize === 0) return thresholdsOver(children).every((shape) => budget.spend() && visit(shape));
+    if (remainingSize === 0)
+      return thresholdsOver(children).every((shape) => budget.spend(children.length) && visit(shape));
     const first = firstOf(remaining);
     const start = previous.first === first ? previous : { first, part: 0, shape: 0 };
     const candidates = partsFrom[first] ?? [];

@@ -103,6 +103,14 @@ describe('the searches from the paper and the tutorial', () => {
 });
 
 describe('search', () => {
+  it('charges a candidate by its size, so that the clock is checked between large ones', () => {
+    const nodes = Array.from({ length: 500 }, (_, index) => ({ id: `n${index}`, capacity: 100 + index }));
+    const workload = [{ readFraction: 0.5, weight: 1 }];
+    const { candidates, exhaustive } = search({ nodes, workload, optimize: 'load', budget: stepBudget(20_000) });
+    expect(exhaustive).toBe(false);
+    expect(candidates).toBeLessThanOrEqual(20_000 / nodes.length);
+  });
+
   it('matches brute force over all duplicate-free systems', () => {
     const nodes = [90, 60, 60, 40].map((capacity, i) => ({ id: `n${i}`, capacity, latencyMs: [4, 1, 1, 2][i]! }));
     for (const [optimize, limits] of [

@@ -37,6 +37,17 @@ describe('the exact optimum of a basis', () => {
     expect(objective).toBeCloseTo(70 / 17, 12);
   });
 
+  it('is undefined for a singular basis', () => {
+    // The column of the load is there twice.
+    const singular = [
+      { kind: 'column', index: 0 },
+      { kind: 'column', index: 0 },
+      { kind: 'slack', index: 2 },
+      { kind: 'slack', index: 3 },
+    ] as const;
+    expect(exactOptimum(majorityOfThree(RATIONALS), singular)).toBeUndefined();
+  });
+
   it('is undefined for a feasible but suboptimal basis', () => {
     // Only the quorum without node 1 (the largest) is used: every slack but that of the busiest node is basic.
     const suboptimal = [
