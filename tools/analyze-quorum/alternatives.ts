@@ -5,7 +5,7 @@ import { formatList, plural } from '../../src/kernel/format.ts';
 import { availabilityOfGroups, statesOf } from './current-state.ts';
 import { keepsCopy, survivesEach } from './further-losses.ts';
 import type { ProductModel, QuorumModel } from './quorum-model.ts';
-import { type Domain, domainsOf, requiredDomains, requiredFailures, requiredKinds } from './requirements.ts';
+import { type DomainKind, domainsOf, requiredFailures, requiredKinds } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 import { productKeepsWrites } from './write-loss.ts';
 
@@ -66,13 +66,16 @@ function availabilityOutcome(system: QuorumSystem, product: ProductModel, reques
   if (!reads || !writes)
     return { clause: `${reads ? 'writes' : writes ? 'reads' : 'reads and writes'} can stop`, passes: false };
   if (!hasCopy) return { clause: 'some data can lack an up-to-date copy', passes: false };
-  const survives = (domains: readonly Domain[]): boolean => survivesEach({ system, product }, states, domains);
-  const [kind] = requiredKinds(request);
+  const survived = new Map<DomainKind, boolean>();
+  const survives = (each: DomainKind): boolean =>
+    survived.getOrInsertComputed(each, () =>
+      survivesEach({ system, product }, states, domainsOf(each, system, request)),
+    );
+  const kinds = requiredKinds(request);
+  const [kind] = kinds;
   const failures = requiredFailures(request);
   const passes =
-    tolerance >= failures &&
-    (failures === 0 || keepsCopy(product, states, failures)) &&
-    survives(requiredDomains(system, request));
+    tolerance >= failures && (failures === 0 || keepsCopy(product, states, failures)) && kinds.every(survives);
   if (states.some((state) => state !== 'up')) {
     const further = passes ? ', also after the required further loss' : ', but not after the required further loss';
     return { clause: `reads and writes continue${failures > 0 || kind !== undefined ? further : ''}`, passes };
@@ -81,7 +84,7 @@ function availabilityOutcome(system: QuorumSystem, product: ProductModel, reques
   const overall = `the cluster survives ${plural(tolerance, 'failure')}`;
   if (sites.length <= 1 || (kind === undefined && sites.length > SITES_MAX)) return { clause: overall, passes };
   const site = kind === undefined || kind === 'zone' ? 'site' : kind;
-  const siteClause = survives(sites) ? ` or the loss of any ${site}` : `, and losing one ${site} can stop it`;
+  const siteClause = survives(kind ?? 'zone') ? ` or the loss of any ${site}` : `, and losing one ${site} can stop it`;
   return { clause: `${overall}${siteClause}`, passes };
 }
 

@@ -25,6 +25,7 @@ import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../src/kernel/limits.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { limitDomains } from './domain-limits.ts';
 import { isWitness, traitsOfNode } from './node-roles.ts';
 import { countedNodes, nodesOfRequest } from './nodes.ts';
 import { type AlternativeRules, MODEL_DEFAULTS, type ProductModel, type QuorumModel } from './quorum-model.ts';
@@ -92,13 +93,15 @@ export function modelOfProduct(request: QuorumRequest): QuorumModel {
       reads: expressionOf(groups, 'stops_reads'),
       writes: expressionOf(groups, 'stops_writes'),
     });
+  const system = systemOf(rules.groups);
+  limitDomains(system, request);
   const [main] = rules.groups;
   const isPlaced = main?.conditions.some(({ placement }) => placement !== undefined) === true;
   const sized = rules.quorumGroup ?? (isPlaced ? withSamplePlacement(main) : undefined);
   const sites = rules.siteGroups?.map((group) => systemOf([withSamplePlacement(group)]));
   return {
     ...MODEL_DEFAULTS,
-    system: systemOf(rules.groups),
+    system,
     oneGroup: sites === undefined ? sized && systemOf([sized]) : withLeastOverlap(sites),
     isPlaced,
     isSizeAssumed: listed === undefined,

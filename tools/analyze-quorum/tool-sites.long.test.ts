@@ -139,3 +139,19 @@ test('too many nodes at the sites are refused at that argument', async () => {
   const request = { system: 'cassandra', sites: { a: 400, b: 400, c: 400 } };
   expect(await toolCaller('analyze_quorum').failureOf(request)).toMatchObject({ path: 'sites', received: '1200' });
 });
+
+test('the loss of each site or host is refused above its limit, and only if it is required', async () => {
+  const { failureOf } = toolCaller('analyze_quorum');
+  const sites = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, site) => [`dc${site}`, 1]));
+  const etcd = { system: 'etcd', sites: sites(201) };
+  expect(await failureOf({ ...etcd, survive: ['zone'] })).toMatchObject({
+    code: 'input/too_large',
+    received: '201 sites',
+  });
+  expect(await resultOf({ ...etcd, survive: ['node'] })).toMatchObject({ verdict: 'holds' });
+  expect(await resultOf({ ...etcd, sites: sites(200), survive: ['zone'] })).toMatchObject({ verdict: 'holds' });
+  expect(await failureOf({ system: 'kafka', sites: { a: 501 }, survive: ['host'] })).toMatchObject({
+    code: 'input/too_large',
+    received: '501 hosts',
+  });
+});

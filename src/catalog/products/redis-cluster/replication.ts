@@ -12,7 +12,7 @@ import { plural } from '../../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../../kernel/limits.ts';
 import { arg, text } from '../../../kernel/text.ts';
 import { byDefault, usually } from '../likely-values.ts';
-import { membersBySite, REPLICAS_MAX } from '../placement.ts';
+import { REPLICAS_MAX } from '../placement.ts';
 import { redisConsistency, WAIT } from '../redis/consistency.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -110,7 +110,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       : [
           `the shards, master first, are ${listed.join(', ')}${shards.length > listed.length ? ' and so on' : ''} (if they differ, list the nodes with a role and replica_of)`,
         ],
-    remarks: [...(canMastersConcentrate(members, shards) ? [MASTERS_MOVE] : []), coverageRemark(settings)],
+    remarks: [...(canMastersConcentrate(shards) ? [MASTERS_MOVE] : []), coverageRemark(settings)],
   };
 }
 
@@ -118,13 +118,13 @@ const MASTERS_MOVE =
   'The answer is only for the current roles: masters do not move back after a failover, and once one zone has half of them, losing it stops the cluster. ';
 
 /** True if no site has half of the masters now, but failovers can put that many into one. */
-function canMastersConcentrate(members: readonly Member[], shards: readonly Shard[]): boolean {
-  const hasHalf = (nodesOf: (shard: Shard) => readonly Member[]): boolean =>
-    membersBySite(members).some(
-      ([first]) =>
-        first?.site !== undefined &&
-        2 * shards.filter((shard) => nodesOf(shard).some(({ site }) => site === first.site)).length >= shards.length,
-    );
+function canMastersConcentrate(shards: readonly Shard[]): boolean {
+  const hasHalf = (nodesOf: (shard: Shard) => readonly Member[]): boolean => {
+    const sites = shards.flatMap((shard) => [...new Set(nodesOf(shard).flatMap(({ site }) => site ?? []))]);
+    return Map.groupBy(sites, (site) => site)
+      .values()
+      .some(({ length }) => 2 * length >= shards.length);
+  };
   return !hasHalf((shard) => shard.slice(0, 1)) && hasHalf(candidates);
 }
 
