@@ -19,7 +19,7 @@ import {
   viewsUnsupportedReason,
 } from './object-views.ts';
 import { checkRegisters, type RegisterConflict, unambiguousSources } from './reads-from-search.ts';
-import { type RegisterTable, registerTable } from './register-table.ts';
+import { hasOnlyRegisters, type RegisterTable, registerTable } from './register-table.ts';
 import { findSequentialConflict, type ViewModel } from './register-views.ts';
 
 export type ModelResult =
@@ -44,6 +44,8 @@ export class ObjectChecker {
   private readonly spec: ModelSpec;
   private readonly model: Model;
   private readonly actions: readonly ActionEntry[];
+  private readonly operationsMax: number;
+  /** Absent above the limit, where no check reads it. */
   private readonly table: RegisterTable | undefined;
 
   constructor(history: History, spec: ModelSpec) {
@@ -51,14 +53,15 @@ export class ObjectChecker {
     this.spec = spec;
     this.model = modelOf(spec);
     this.actions = interpretAll(history.operations, this.model);
-    this.table = registerTable(this.actions, this.model);
+    this.operationsMax = hasOnlyRegisters(this.actions, this.model) ? REGISTER_OPERATIONS_MAX : OPERATIONS_MAX;
+    this.table = this.actions.length > this.operationsMax ? undefined : registerTable(this.actions, this.model);
   }
 
   check(model: ObjectModel, budget: Budget): ModelResult {
     if (model === 'linearizable') return this.linearizable(budget);
     const { length } = this.actions;
-    const limit = this.table === undefined ? OPERATIONS_MAX : REGISTER_OPERATIONS_MAX;
-    if (length > limit) return unknown(`${length} operations are too many (at most ${limit})`);
+    if (length > this.operationsMax)
+      return unknown(`${length} operations are too many (at most ${this.operationsMax})`);
     if (model === 'sequential') return this.sequential(budget);
     return this.table === undefined ? this.views(model, budget) : this.registers(model, this.table, budget);
   }

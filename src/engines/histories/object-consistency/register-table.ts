@@ -38,7 +38,12 @@ interface Access {
   readonly written: string | undefined;
 }
 
-/** Undefined if the history has operations other than single-register reads and writes. */
+/** False if the history has operations other than single-register reads and writes. */
+export function hasOnlyRegisters(actions: readonly ActionEntry[], model: Model): boolean {
+  return actions.every(({ action }) => accessOf(action, model) !== undefined);
+}
+
+/** Undefined unless `hasOnlyRegisters`. The size is quadratic in the number of operations with the same value. */
 export function registerTable(actions: readonly ActionEntry[], model: Model): RegisterTable | undefined {
   const accesses = actions.map(({ action }) => accessOf(action, model));
   if (accesses.includes(undefined)) return undefined;
