@@ -1,6 +1,6 @@
 /** Plans derived from the keys themselves: key ranges, or tenants identified by key prefix. */
 
-import { balanceOf } from '../../src/engines/partitioning/balance.ts';
+import { balanceOf, peakOf } from '../../src/engines/partitioning/balance.ts';
 import type { PlacementNode } from '../../src/engines/partitioning/placement.ts';
 import { isolateTenants, tenantsOf } from '../../src/engines/partitioning/tenants.ts';
 import type { Workload } from '../../src/engines/partitioning/workload.ts';
@@ -15,6 +15,9 @@ import { type KeyPlan, planRanges, SEQUENTIAL_CAVEAT } from './ranges.ts';
 import { limitEvidence, partitionsNeeded, type RequestLoad } from './request-load.ts';
 import { numberedNodes } from './request-nodes.ts';
 import type { PartitionReport, PartitionRequest } from './schema.ts';
+
+/** A plan places every tenant again for each number of isolated tenants. */
+const TENANT_PARTITIONS_MAX = 50_000;
 
 export function planByKeys(
   request: PartitionRequest,
@@ -126,6 +129,15 @@ function planTenants(workload: Workload, partitions: number): KeyPlan {
       nextStep: text`For example ${arg('partitions', 64)}.`,
     });
   }
+  if (partitions > TENANT_PARTITIONS_MAX) {
+    return fail('input/too_large', {
+      message: 'there are too many partitions for a plan by tenant',
+      path: 'partitions',
+      received: plural(partitions, 'partition'),
+      expected: `at most ${TENANT_PARTITIONS_MAX}`,
+      nextStep: text`For example ${arg('partitions', 1024)}.`,
+    });
+  }
   const isSample = workload.requests !== undefined;
   const plan = isolateTenants(isSample ? tenantsOf(workload) : workload, partitions);
   const { isolated, others, loads, hashedPeakToMean } = plan;
@@ -137,7 +149,7 @@ function planTenants(workload: Workload, partitions: number): KeyPlan {
   };
   const advice =
     `Give ${largest} dedicated partitions (${percent(1 - others.share)} of the requests): the peak partition load ` +
-    `is then ${rounded(partitions * Math.max(...loads))} times the mean instead of ${rounded(hashedPeakToMean)}.`;
+    `is then ${rounded(partitions * peakOf(loads))} times the mean instead of ${rounded(hashedPeakToMean)}.`;
   return {
     description: `${plural(isolated.length, 'tenant')} of ${isolated.length + others.tenants} with dedicated partitions`,
     report: { tenants },

@@ -151,3 +151,11 @@ test('Sarama takes the absolute value of the signed remainder', async () => {
   const { lookups } = await plan({ algorithm: 'sarama', partitions: 15, keys: ['foobar'] });
   expect(lookups).toEqual([{ key: 'foobar', fnv1a: 0xbf9cf968, partition: 6 }]);
 });
+
+test.each([
+  [{ scheme: 'composite', partitions: 1_000_000, keys: ['a:1', 'b:1'] }, 'partitions'],
+  [{ algorithm: 'ring_hash', nodes: 3, ring_size: 8_388_608 }, 'ring_size'],
+  [{ algorithm: 'ring_hash', nodes: 1_000, virtual_nodes: 10_000 }, 'virtual_nodes'],
+])('%j is too large, at the argument that gives the size', async (request, path) => {
+  expect(await failureOf(request)).toMatchObject({ code: 'input/too_large', path });
+});

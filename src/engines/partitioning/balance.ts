@@ -50,6 +50,11 @@ export function loadsOfNodes(owners: ArrayLike<number>, nodes: number, loads?: A
   return sums;
 }
 
+/** `Math.max(...loads)` overflows the stack for many partitions. */
+export function peakOf(loads: Float64Array): number {
+  return loads.reduce((peak, load) => Math.max(peak, load), 0);
+}
+
 export function sumOf(values: ArrayLike<number>): number {
   let sum = 0;
   for (let index = 0; index < values.length; index++) sum += values[index] as number;

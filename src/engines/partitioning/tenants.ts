@@ -5,7 +5,7 @@
  * hashing the other tenants. An isolated tenant gets partitions in proportion to its load. Keys stay ordered within a
  * tenant, so its ranges can be scanned and split. O(tenants · partitions), with at most 200 values of k.
  */
-import { loadsOfNodes } from './balance.ts';
+import { loadsOfNodes, peakOf } from './balance.ts';
 import { createPlacement } from './create-placement.ts';
 import { type KeyTable, keyTable } from './keys.ts';
 import { placeAll } from './placement.ts';
@@ -49,7 +49,7 @@ export function isolateTenants({ keys, shares, rest }: Popularity, partitions: n
     return { isolated, others, loads: Float64Array.from([...dedicated, ...hashed]) };
   };
   let best = planFor([]);
-  const hashedPeakToMean = partitions * Math.max(...best.loads);
+  const hashedPeakToMean = partitions * peakOf(best.loads);
   for (let count = 1; count <= Math.min(tenants.length, TRIES_MAX); count++) {
     const isolated = tenants
       .slice(0, count)
@@ -58,7 +58,7 @@ export function isolateTenants({ keys, shares, rest }: Popularity, partitions: n
     const isAllIsolated = count === tenants.length && rest === 0;
     if (used > partitions || (used === partitions && !isAllIsolated)) break;
     const plan = planFor(isolated);
-    if (Math.max(...plan.loads) < (1 - GAIN_MIN) * Math.max(...best.loads)) best = plan;
+    if (peakOf(plan.loads) < (1 - GAIN_MIN) * peakOf(best.loads)) best = plan;
   }
   return { ...best, hashedPeakToMean };
 }

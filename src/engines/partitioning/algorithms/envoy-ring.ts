@@ -3,6 +3,7 @@
  * a request goes to the first point at or after its 64-bit hash. Implemented from Envoy's reference documentation and
  * verified against its tests and Envoy itself.
  */
+import { arg, text } from '../../../kernel/text.ts';
 import { murmur64A } from '../hashes/murmur2.ts';
 import { type Hash64, resolveHash } from '../hashes/named-hashes.ts';
 import { Word64 } from '../hashes/word64.ts';
@@ -60,7 +61,14 @@ function pointsOf(nodes: readonly PlacementNode[], hash: Hash64, settings: Place
   const lightest = Math.min(...nodes.map(({ weight }) => weight / total));
   const minSize = virtualNodes === undefined ? ringSize : virtualNodes * nodes.length;
   const scale = Math.min(Math.ceil(lightest * minSize) / lightest, ringSizeMax);
-  if (nodes.length > 0) checkPointCount(scale);
+  const count = nodes.length === 0 ? 0 : scale;
+  if (virtualNodes !== undefined) checkPointCount(count);
+  else
+    checkPointCount(
+      count,
+      'ring_size',
+      text`Retry with ${arg('ring_size', 1024)} and ${arg('maximum_ring_size', 2_000_000)}.`,
+    );
   const word = new Word64();
   const points: RingPoint[] = [];
   let target = 0;
