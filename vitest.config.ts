@@ -32,7 +32,7 @@ const TIMEOUT_MS = 600_000;
 const MOCKED = 'src/engines/model-checker/explore/state-set.ts';
 
 /** Projects do not extend the root configuration, because an inherited `maxWorkers` would override `--maxWorkers`. */
-const PROJECT = {
+export const PROJECT = {
   // The projects of tests are temporary, and would only fill the user's cache.
   env: { QUORATE_MIGRATION_CACHE: 'off' },
   testTimeout: TIMEOUT_MS,

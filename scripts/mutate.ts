@@ -34,13 +34,13 @@ const files = execFileSync('git', ['ls-files', '--cached', '--others', '--exclud
   .filter((file) => existsSync(file));
 
 for (const area of AREAS.filter(({ name }) => command.args.includes(name))) {
+  process.env.MUTATION_TESTS = JSON.stringify(testsOf(area, files));
   await new Stryker({
     mutate: at ?? sampleLines(sourcesOf(area, files)),
     mutator: { excludedMutations: EXCLUDED_MUTATIONS },
     testRunner: 'vitest',
-    testFiles: testsOf(area, files),
     // Node.js loads the sources, so Vite does not know which tests import them.
-    vitest: { related: false },
+    vitest: { configFile: 'scripts/mutation-vitest.config.ts', related: false },
     // Stryker would rewrite an existing file with a compiler API that TypeScript 7 lacks.
     tsconfigFile: 'none',
     disableTypeChecks: false,
