@@ -3,6 +3,7 @@
  * npm run bench -- model-checking [--rows=ROW,ROW…]
  * npm run bench -- specifications [--models=FOLDER]
  * npm run bench -- tool-sizes [--rows=TOOL,TOOL…]
+ * npm run bench -- largest-calls [--rows=TOOL,TOOL…]
  * npm run bench -- log-shapes [--records=215000]
  * npm run bench -- fleet-logs [--day=FOLDER --tenth=FOLDER]
  * npm run bench -- known-bugs [--rows=BUG,BUG…] [--seeds=COUNT]
@@ -35,6 +36,7 @@ import { fleetLogs } from './fleet-logs.ts';
 import { histories } from './histories.ts';
 import { knownBugChecks } from './known-bug-checks.ts';
 import { knownBugs } from './known-bugs.ts';
+import { largestCalls } from './largest-calls.ts';
 import { logShapes } from './log-shapes.ts';
 import { logs } from './logs.ts';
 import { modelChecking } from './model-checking.ts';
@@ -95,6 +97,7 @@ const TOPICS: readonly Topic[] = [
   startUp,
   commandStartUp,
   toolSizes,
+  largestCalls,
 ];
 const OPTIONS = ['--json'];
 

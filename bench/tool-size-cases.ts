@@ -8,13 +8,13 @@ export interface SizeCase {
   readonly input: (size: number) => Readonly<Record<string, unknown>>;
 }
 
-function list<Item>(length: number, item: (index: number) => Item): Item[] {
+export function list<Item>(length: number, item: (index: number) => Item): Item[] {
   return Array.from({ length }, (_, index) => item(index));
 }
 
-const inThreeSites = (nodes: number): Record<string, number> => ({ a: nodes / 3, b: nodes / 3, c: nodes / 3 });
+export const inThreeSites = (nodes: number): Record<string, number> => ({ a: nodes / 3, b: nodes / 3, c: nodes / 3 });
 
-function kafkaTopics(partitions: number): string {
+export function kafkaTopics(partitions: number): string {
   const lines = list(partitions, (index) => {
     const topic = `t${Math.floor(index / 10)}`;
     const replicas = list(3, (offset) => ((index + offset) % 30) + 1);
@@ -26,7 +26,7 @@ function kafkaTopics(partitions: number): string {
 }
 
 /** Linearizable, with about three operations open at a time. */
-function registerHistory(operations: number): string {
+export function registerHistory(operations: number): string {
   const lines = list(operations, (index) => {
     const value = Math.floor(index / 2) % 5;
     const operation = index % 2 === 0 ? { f: 'write', input: value } : { f: 'read', output: value };
@@ -36,7 +36,7 @@ function registerHistory(operations: number): string {
 }
 
 /** A tenth of the requests fail, in one period. */
-function requestLog(lines: number): string {
+export function requestLog(lines: number): string {
   const records = list(lines, (index) => {
     const hasFailed = Math.floor((10 * index) / lines) === 6;
     const time = new Date(Date.UTC(2026, 0, 1) + 100 * index).toISOString();
@@ -46,12 +46,12 @@ function requestLog(lines: number): string {
   return records.join('\n');
 }
 
-function counterSpecification(states: number): string {
+export function counterSpecification(states: number): string {
   const definitions = `Init == x = 0\nNext == x' = (x + 1) % ${states}\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)`;
   return `---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\n${definitions}\n====`;
 }
 
-function setScript(steps: number, replicas: number): string[] {
+export function setScript(steps: number, replicas: number): string[] {
   return list(steps, (index) =>
     index % 4 === 3 && index > replicas
       ? `R${index % replicas} merges R${(index + 1) % replicas}`

@@ -7,13 +7,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Client } from '@modelcontextprotocol/sdk/client/index.js';
-import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { bundleProgram } from '../scripts/build/bundle-program.ts';
 import { TIME_LIMIT_MS_DEFAULT } from '../src/kernel/limits.ts';
-import { withoutPrograms } from '../src/runtime/registry/tool-groups.ts';
 import { registry } from '../tools/index.ts';
 import { cpuMsOf, MS_PER_TICK, measure } from './process-usage.ts';
+import { connectToServer, coverageCheck } from './tool-server.ts';
 import { SIZE_CASES, type SizeCase } from './tool-size-cases.ts';
 import { type Check, median, type Row, type Topic } from './topic.ts';
 
@@ -21,8 +19,6 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const FACTOR = 10;
 const ROUNDS = 3;
 const USUAL_MS_MAX = 1000;
-/** It pages a stored run, so its result has one size. */
-const WITHOUT_SIZE = ['read_run'];
 
 export const toolSizes: Topic = {
   name: 'tool-sizes',
@@ -54,7 +50,7 @@ export const toolSizes: Topic = {
         checks: [
           slowestCheck('a usual call on a running server', overMcp, 'peerMs', USUAL_MS_MAX),
           slowestCheck('a large call', [...overMcp, ...onCommandLine], 'oursMs', TIME_LIMIT_MS_DEFAULT),
-          coverageCheck(),
+          coverageCheck(SIZE_CASES.map(({ tool }) => tool)),
         ],
       };
     } finally {
@@ -78,17 +74,13 @@ function rowOf(name: string, { usualMs, largeMs }: Times): Row {
 }
 
 async function timeServer({ tool, usual, input }: SizeCase, folder: string): Promise<Times> {
-  const args = [join(folder, 'quorate.mjs'), 'serve', '--answers', 'brief'];
-  const env = { QUORATE_STATE_DIR: join(folder, 'state') };
-  const transport = new StdioClientTransport({ command: process.execPath, args, env, stderr: 'ignore' });
-  const client = new Client({ name: 'bench', version: '1' });
-  await client.connect(transport);
+  const { client, pid } = await connectToServer(folder);
   const timeCall = async (size: number): Promise<number> => {
-    const startMs = cpuMsOf(transport.pid as number, 'own');
+    const startMs = cpuMsOf(pid, 'own');
     const { isError, content, structuredContent } = await client.callTool({ name: tool, arguments: input(size) });
     if (isError === true) throw new Error(`${tool} refused the size ${size}: ${JSON.stringify(content)}`);
     rejectUnfinished(tool, JSON.stringify(structuredContent));
-    return cpuMsOf(transport.pid as number, 'own') - startMs;
+    return cpuMsOf(pid, 'own') - startMs;
   };
   try {
     await timeCall(usual);
@@ -123,15 +115,5 @@ function slowestCheck(subject: string, rows: readonly Row[], field: 'oursMs' | '
     claim: `${subject} takes at most ${limitMs} ms of CPU`,
     measured: `${slowest[field]} ms for ${slowest.name}`,
     holds: slowest[field] <= limitMs,
-  };
-}
-
-function coverageCheck(): Check {
-  const covered = [...WITHOUT_SIZE, ...SIZE_CASES.map(({ tool }) => tool)];
-  const missing = withoutPrograms(registry).tools.filter(({ name }) => !covered.includes(name));
-  return {
-    claim: 'every tool that starts no programs has a case',
-    measured: `missing: ${missing.map(({ name }) => name).join(', ') || 'none'}`,
-    holds: missing.length === 0,
   };
 }

@@ -103,7 +103,7 @@ describe('large systems', () => {
 
   it('list a quorum of thousands of overlapping terms', () => {
     const edges = range(6_000).map((index) => anyOf([node(index % 97), node(97 + (index % 89))]));
-    const { quorums, complete } = list(allOf(edges), 20, 100_000);
+    const { quorums, complete } = list(allOf(edges), 20);
     expect(complete).toBe(false);
     expect(quorums).toEqual([range(97)]);
   });
