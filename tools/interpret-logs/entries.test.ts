@@ -204,3 +204,13 @@ describe('a table', () => {
     expect((await call({ paths, query: { match: 'Größe' } })).summary).toMatch(/No match.*not UTF-8/);
   });
 });
+
+test('a field inside a stack trace is no field of the log', async () => {
+  const rolesWith = async (message: string, next: string) => {
+    const lines = [`2026-02-03T08:00:00Z ERROR ${message}`, next, '\tat com.shop.Api.call(Api.java:7)'];
+    const { roles = {} } = await call({ logs: [{ text: [...lines, '2026-02-03T08:00:01Z INFO done'].join('\n') }] });
+    return Object.keys(roles);
+  };
+  expect(await rolesWith('call failed status=503', 'Caused by: java.io.IOException: reset')).toContain('status');
+  expect(await rolesWith('call failed', 'Caused by: java.io.IOException: status=503')).not.toContain('status');
+});

@@ -2,7 +2,14 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { createLogFolders } from './testdata/log-folders.ts';
-import { checkout, prometheusReply, recordedExport, START_MS, zipkinSpans } from './testdata/signal-exports.ts';
+import {
+  checkout,
+  prometheusReply,
+  recordedExport,
+  START_MS,
+  type TestSpan,
+  zipkinSpans,
+} from './testdata/signal-exports.ts';
 
 const { write, call, remove } = createLogFolders();
 afterAll(remove);
@@ -169,6 +176,43 @@ describe('spans', () => {
     expect(page_html).not.toContain('<img');
   });
 
+  test("the children of a shared span belong to the server's half", async () => {
+    const half = (
+      kind: 'CLIENT' | 'SERVER',
+      service: string,
+      startMs: number,
+      ms: number,
+      children: TestSpan[] = [],
+    ) => ({
+      kind,
+      service,
+      startMs,
+      ms,
+      children,
+    });
+    const order = (at: number): TestSpan => {
+      const ms = at < 100 ? 10 : 900;
+      const bank = half('CLIENT', 'payment', 1, ms + 2, [half('SERVER', 'bank', 1, ms)]);
+      const payment = half('CLIENT', 'checkout', 1, ms + 6, [half('SERVER', 'payment', 1, ms + 4, [bank])]);
+      return half('SERVER', 'checkout', START_MS + 2000 * at, ms + 8, [payment]);
+    };
+    const separate = zipkinSpans(Array.from({ length: 140 }, (_, at) => order(at)));
+    const callers = new Map(separate.filter(({ kind }) => kind === 'SERVER').map(({ id, parentId }) => [id, parentId]));
+    const parents = new Map(separate.map(({ id, parentId }) => [id, callers.get(parentId) ?? parentId]));
+    const shared = separate.map((span) => {
+      const id = callers.get(span.id) ?? span.id;
+      return { ...span, id, parentId: parents.get(id), shared: id !== span.id };
+    });
+    const traceOf = async (spans: object[]) => {
+      const { summary, page_html = '' } = await ofText(JSON.stringify(spans), { include: ['page_html'] });
+      expect(summary).toContain('bank');
+      return /A slow trace.*?<\/(?:table|section)>/s.exec(page_html)?.[0];
+    };
+    const expected = await traceOf(separate);
+    expect(expected).toContain('bank');
+    expect(await traceOf(shared)).toBe(expected);
+  });
+
   test('masks credentials', async () => {
     const report = await ofText(during({ workMs: 10, error: 'cannot reach postgres://app:hunter2hunter2@db/app' }), {
       include: ['page_html'],
@@ -201,6 +245,25 @@ describe('metrics', () => {
     }));
     return JSON.stringify({ MetricDataResults: results, ...more }, undefined, 4);
   };
+
+  test.each([
+    ['sparse', 15],
+    ['dense', 1],
+  ])('the curve of a %s series has the mean of the samples in each part', async (_, stepS) => {
+    const payment = Array.from({ length: 420 / stepS }, (_, at) => (at * stepS < 240 ? 0.25 : 1));
+    const { timeline_svg = '' } = await ofText(prometheusReply('cpu_usage', { payment }, stepS), {
+      include: ['timeline_svg'],
+    });
+    const baseline = Number(
+      /<path d="M[\d.]+ ([\d.]+)h[\d.]+" class="ln-tick"\/><path d="[^"]+" class="ln-rate"/.exec(timeline_svg)?.[1],
+    );
+    const points = /d="M([^"]+)" class="ln-curve"/.exec(timeline_svg)?.[1]?.split('L') ?? [];
+    const heights = points.map((point) => baseline - Number(point.split(' ')[1]));
+    const quarters = heights.map((height) => Math.round((4 * height) / Math.max(...heights)));
+    // The period has 120 parts. Only the part with the change can have samples of both levels.
+    const low = Math.floor((120 * 240) / (420 - stepS));
+    expect(quarters.join('')).toMatch(new RegExp(`^1{${low}}[234]4{${119 - low}}$`));
+  });
 
   test.each([
     ...['prometheus-counter.json', 'promtool-dump.txt', 'otlp-metrics.jsonl'].map((name) => [

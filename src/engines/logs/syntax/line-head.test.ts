@@ -68,6 +68,11 @@ test.each([
     ['', '2021-12-06T15:10:02.331Z', '[WRN] hello'],
   ],
   [
+    "a local time, in the zone that the collector's time shows",
+    '2026-11-22T10:21:10.123456789Z 2026-11-22 15:51:09.358 hello',
+    ['', '2026-11-22T10:21:09.358Z', 'hello'],
+  ],
+  [
     'ANSI colors',
     '\u001b[32m2026-11-22 10:21:09.358\u001b[0m \u001b[1mhello\u001b[0m',
     ['', '2026-11-22T10:21:09.358Z', 'hello'],

@@ -34,7 +34,8 @@ export function linkSpans(table: SpanTable): Spans {
   const parent = new Int32Array(length);
   for (let row = 0; row < length; row++) {
     const own = parentKey[row] as number;
-    const shared = table.hasShared && own >= 0 && own + 1 !== key[row] ? table.rowOf(own + 1) : -1;
+    // The children of a shared span belong to its server's half.
+    const shared = table.hasShared && own + 1 !== key[row] ? table.rowOf(own + 1) : -1;
     const found = shared >= 0 ? shared : table.rowOf(own);
     parent[row] = found === row ? -1 : found;
   }
