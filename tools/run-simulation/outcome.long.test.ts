@@ -53,6 +53,8 @@ test.each([
   ['kafka', { acks: 1 }, fault('crash', 'leader', 20), /loses acknowledged writes.*use acks=all/],
   ['kafka', {}, fault('crash', 'leader', 1), /for (7|8|9|10)\b.*broker\.session\.timeout\.ms \(9 s\)/],
   ['etcd', { version: '3.4.15' }, fault('partition', 'follower', 8), /deposes the leader.*pre-vote=true/],
+  ['etcd', {}, fault('pause', 'leader', 0.7), /the fault ends after 0\.7 s, before any failover/],
+  ['kafka', {}, fault('pause', 'follower', 0.01), /keeps accepting writes \(no outage/],
   ['zookeeper', {}, fault('crash', 'leader', 20), /for 0\.\d+ s.*fails silently.*\(10 s\)/],
 ])('the summary for %s with %j and %j gives the outcome and the remedy', async (system, settings, each, text) => {
   const { summary } = await simulate(system, settings, each);
@@ -133,4 +135,9 @@ test.each([
   const slow = toolCaller<Rendered<SimulationReport>>('run_simulation', { nowMs: () => (nowMs += stepMs) });
   const report = await slow.resultOf({ system: 'etcd', nodes: 3, scenario: 'leader-lost', time_limit_ms: 1500 });
   expect(report).toMatchObject({ verdict: 'unknown', summary: expect.stringMatching(text) });
+});
+
+test('a calibrated product states how the simulation differs from it', async () => {
+  const { assumptions } = await simulate('mongodb', {}, fault('crash', 'follower', 1));
+  expect(assumptions).toContainEqual(expect.stringMatching(/^The simulation differs from MongoDB: the primary serves/));
 });

@@ -40,6 +40,7 @@ test.each([
 });
 
 const crash = (nodes: string[], at_ms: number, until_ms?: number) => ({ kind: 'crash', nodes, at_ms, until_ms });
+const loss = (at_ms: number, until_ms: number) => ({ kind: 'link', loss_probability: 1, at_ms, until_ms });
 
 test.each([
   [{ system: 'redis-sentinel', faults: [crash(['n1', 'n2'], 500)] }, 'unknown'],
@@ -48,6 +49,8 @@ test.each([
   [{ system: 'redis-sentinel', faults: [crash(['leader'], 500, 3500)] }, 'violated'],
   [{ system: 'patroni', nodes: 2, scenario: 'leader-down' }, 'unknown'],
   [{ system: 'patroni', nodes: 2, scenario: 'leader-down', settings: { dcs: 'external' } }, 'violated'],
+  [{ system: 'patroni', nodes: 2, faults: [loss(400, 500), crash(['leader'], 500)] }, 'unknown'],
+  [{ system: 'patroni', nodes: 2, faults: [loss(400, 600), crash(['leader'], 500)] }, 'violated'],
   [{ system: 'patroni', scenario: 'leader-down' }, 'violated'],
   [{ system: 'patroni', faults: [crash(['leader'], 500, 3500)] }, 'holds'],
   [{ system: 'patroni', faults: [crash(['leader'], 500), crash(['n3'], 3000, 3100)] }, 'violated'],
