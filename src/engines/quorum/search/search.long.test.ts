@@ -152,6 +152,9 @@ describe('search', () => {
     expect(result.stoppedBy).toBe('step limit of 60000 reached');
     expect(result.best?.strategy.certificate.verified).toBe(true);
     expect(reports).toEqual([...reports].sort((a, b) => a - b));
+    // The search stops early in the second of three passes.
+    expect(reports[0]).toBeGreaterThan(1);
+    expect(reports.at(-1)).toBeLessThan(1.5);
   });
 
   it('tries single thresholds even over many nodes', () => {
