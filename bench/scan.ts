@@ -1,4 +1,10 @@
-/** Measures complete scans of six published applications, optionally beside another build. */
+/**
+ * Measures complete scans of six published applications. `--baseline` compares the findings with another build's.
+ *
+ * A model wrote a recording of 20 to 24 requests for each application, of which 8 to 14 write. Process starts dominate
+ * in the larger ones, because each finding needs fresh processes for its confirmation and its reduction.
+ * `NO_PROCESS_CACHE=1` turns off the caches of Wagtail and Vendure, which cause further restarts.
+ */
 import { access, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { parse, stringify } from 'yaml';
