@@ -46,7 +46,8 @@ type Outcomes = Readonly<Record<'brief' | 'concise', Result<ToolResult>>>;
 const CALL_SECONDS = 600;
 /** The results of these tools are compared before and after the server has cached their work. */
 const CACHING_TOOLS = ['interpret_logs', 'test_implementation', 'test_service'];
-const FORMAT_DEPENDENT_TOOLS = ['interpret_logs'];
+/** A simulation repeats the format in its next calls, which only a full-size run compares in the brief format. */
+const FORMAT_DEPENDENT_TOOLS = ['interpret_logs', ...(IS_FULL_SIZE ? ['run_simulation'] : [])];
 
 const ajv = new Ajv2020({ code: { optimize: false } });
 
