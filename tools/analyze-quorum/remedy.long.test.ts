@@ -220,3 +220,11 @@ test('the settings that analyze_consistency advises from the same catalog hold',
   expect(failed).toEqual([]);
   expect(count).toBeGreaterThanOrEqual(30);
 });
+
+test('a remedy states the replication factor if the answer assumes a default of one replica', async () => {
+  const settings = { 'transaction.state.log.replication.factor': 1, 'transaction.state.log.min.isr': 2 };
+  const report = await reportOf({ system: 'kafka', node_count: 2, settings, down: ['n1'] });
+  expect(report?.summary).toMatch(
+    /To survive this outage next time, .* replication\.factor=[23].*Assumed: replication\.factor=1/,
+  );
+});

@@ -153,17 +153,20 @@ function productOf({ system = '' }: QuorumRequest): Product | undefined {
 }
 
 /** Fixes the size and names the settings as the product declares them, so that a change overrides them. */
-function withExplicitSettings(given: QuorumRequest, { system }: QuorumModel): QuorumRequest {
+function withExplicitSettings(given: QuorumRequest, { system, product: modeled }: QuorumModel): QuorumRequest {
   const product = productOf(given);
   if (product === undefined) return given;
   const count = system.nodes.length;
   const hasFactor = given.replication_factor !== undefined && isModeled(product, 'replication_factor');
   const factor = hasFactor ? { replication_factor: given.replication_factor ?? 0 } : {};
+  // If the answer assumes the product's default, a remedy must state the factor that it needs.
+  const assumed = assumedFactor(product, count);
+  const isDefaulted = Object.keys(assumed).some((name) => modeled?.defaulted[name] !== undefined);
   return {
     ...given,
     node_count: count,
     replication_factor: undefined,
-    settings: { ...assumedFactor(product, count), ...translateSettings(product, { ...factor, ...given.settings }) },
+    settings: { ...(isDefaulted ? {} : assumed), ...translateSettings(product, { ...factor, ...given.settings }) },
   };
 }
 
