@@ -1,4 +1,4 @@
-/** What the topics that call every tool share: the server, and the check that no tool is left out. */
+/** Starts the server for the topics that call every tool, and checks that each tool has a case. */
 import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
