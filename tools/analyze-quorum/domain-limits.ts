@@ -19,7 +19,7 @@ export function limitDomains(system: QuorumSystem, request: QuorumRequest): void
       path: request.sites === undefined ? 'nodes' : 'sites',
       received: `${sites} sites`,
       expected: `at most ${SITES_MAX}`,
-      nextStep: text`Keep the size of a site, and give fewer sites, e.g. ${arg('sites', { a: 3, b: 3, c: 3 })}.`,
+      nextStep: text`Omit ${arg('survive')}, and check the loss of one site with ${arg('down')}.`,
     });
   if (hosts > HOSTS_MAX)
     fail('input/too_large', {
@@ -27,6 +27,6 @@ export function limitDomains(system: QuorumSystem, request: QuorumRequest): void
       path: 'survive',
       received: `${hosts} hosts`,
       expected: `at most ${HOSTS_MAX}`,
-      nextStep: text`If each node has its own host, use ${arg('survive', ['node'])}. Otherwise, give fewer hosts.`,
+      nextStep: text`If each node has its own host, use ${arg('survive', ['node'])}. Otherwise, omit ${arg('survive')}, and list the nodes of one host in ${arg('down')}.`,
     });
 }
