@@ -141,9 +141,18 @@ test.each([
   [{ scheme: 'range', keys: ['a', 'b'], system: 'tikv', data_gb: 100 }, 'input/invalid at keys'],
   [{ scheme: 'range', keys: ['a', 'b'], system: 'dynamodv' }, 'input/invalid at system'],
   [{ scheme: 'composite', keys: ['a:1'] }, 'input/missing at partitions'],
+  [{ algorithm: 'kafka', partitions: 10_001, key_distribution: { zipf_exponent: 1 } }, 'input/too_large at partitions'],
 ])('rejects an invalid request: %j', async (args, failure) => {
   const { code, path } = await failureOf(args);
   expect(`${code} at ${path}`).toBe(failure);
+});
+
+test('a change of too many partitions is ignored because of their number', async () => {
+  const args = { algorithm: 'kafka', keys: ['a'], change: { partitions: 20_000 } };
+  expect((await plan({ ...args, partitions: 10_000 })).movement).toBeDefined();
+  const report = await plan({ ...args, partitions: 10_001 });
+  expect(report.movement).toBeUndefined();
+  expect(report.assumptions).toContainEqual(expect.stringMatching(/^change had no effect: .* more than 10000 /));
 });
 
 /** The hash is an FNV test vector. Clearing its sign bit would give partition 2, and an unsigned remainder 10. */
