@@ -159,6 +159,9 @@ export const LARGEST_CALLS: Readonly<Record<string, Readonly<Record<string, Inpu
   check_history: {
     operations: { history: registerHistory(45_000), include: ['page_html', 'timeline_svg'] },
     'sequential consistency': { history: registerHistory(45_000), consistency: 'sequential' },
+    'a stale read': {
+      history: `${registerHistory(45_000)}\n{"process":0,"f":"read","output":1,"start_ns":1e9,"end_ns":2e9}`,
+    },
   },
   check_model: {
     states: {

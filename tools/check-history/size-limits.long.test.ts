@@ -55,6 +55,20 @@ test.each([
   expect(levels?.[list]).toContain('read-your-writes');
 });
 
+test.each([
+  ['linearizable', 'holds', 4],
+  ['not linearizable', 'unknown', 1],
+])('a history that is %s and too long for the weaker checks gives %s for sequential', (_name, verdict, last) => {
+  const overlapping = Array.from({ length: 45_000 }, (_, index) => {
+    const value = Math.floor(index / 2) % 5;
+    const fields = index % 2 === 0 ? { f: 'write', input: value } : { f: 'read', output: value };
+    return { process: index % 5, end_ns: 10 * index + 29, ...fields };
+  });
+  const history = serial([...overlapping, { f: 'read', output: last, start_ns: 1e6, end_ns: 1e6 + 5 }]);
+  const input = historyRequestSchema.parse({ history, consistency: 'sequential' });
+  expect(handleCheckHistory(input, context()).verdict).toBe(verdict);
+});
+
 test('a streamed history is rejected for a consistency model other than linearizability', () => {
   const history = serial([
     { f: 'write', input: 1 },

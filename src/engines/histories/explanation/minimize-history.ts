@@ -62,31 +62,36 @@ export function minimize(
   check: CheckFunction,
   budget: Budget,
 ): MinimalHistory {
-  const closure = new DependencyClosure(start, culprit, model);
+  const closure = new DependencyClosure(start, culprit, model, budget);
   let remaining: readonly number[] = start.map((_, index) => index);
   const result = (isMinimal: boolean): MinimalHistory => {
     return { operations: remaining.flatMap((index) => start[index]?.operation ?? []), isMinimal };
   };
   for (const chunk of chunksToRemove(() => remaining.length, { repeatsLastPass: true })) {
     const smaller = closure.without(remaining, remaining.slice(chunk.start, chunk.end));
+    if (!budget.spend(remaining.length)) return result(false);
     if (smaller === undefined) continue;
-    if (!budget.spend()) return result(false);
     if (check(smaller.map((index) => start[index] as ActionEntry)) === 'violated') remaining = smaller;
   }
   return result(true);
 }
 
-/** Computes the sets of operations that must be removed together. */
+/**
+ * Computes the sets of operations that must be removed together. Repeated values make the number of dependencies
+ * quadratic, so each visited operation costs a step. Once the budget is exhausted, no operation is removable.
+ */
 class DependencyClosure {
   private readonly actions: readonly ActionEntry[];
   private readonly culprit: number;
   private readonly model: Model;
+  private readonly budget: Budget;
   private readonly directDependents: (readonly number[] | undefined)[] = [];
 
-  constructor(actions: readonly ActionEntry[], culprit: Operation | undefined, model: Model) {
+  constructor(actions: readonly ActionEntry[], culprit: Operation | undefined, model: Model, budget: Budget) {
     this.actions = actions;
     this.culprit = culprit === undefined ? -1 : actions.findIndex(({ operation }) => operation.id === culprit.id);
     this.model = model;
+    this.budget = budget;
   }
 
   /** Removes the removable operations of `chunk`, with their dependents. Undefined if none can be removed. */
@@ -94,7 +99,7 @@ class DependencyClosure {
     const removed = new Set<number>();
     const present = new Set(remaining);
     for (const index of chunk) {
-      const closure = this.closureOf(index, present);
+      const closure = removed.has(index) ? undefined : this.closureOf(index, present);
       if (closure !== undefined) for (const current of closure) removed.add(current);
     }
     return removed.size === 0 ? undefined : remaining.filter((index) => !removed.has(index));
@@ -106,7 +111,7 @@ class DependencyClosure {
     for (const current of closure) {
       if (current === this.culprit) return undefined;
       const dependents = this.dependentsOf(current);
-      if (dependents === undefined) return undefined;
+      if (dependents === undefined || !this.budget.spend(dependents.length)) return undefined;
       for (const other of dependents) if (present.has(other)) closure.add(other);
     }
     return closure;
@@ -117,7 +122,8 @@ class DependencyClosure {
     const { dependents } = this.model;
     const isRead = this.actions[index]?.action.isRead === true;
     if (dependents === undefined) return isRead ? [] : undefined;
-    this.directDependents[index] ??= dependents(this.actions, index);
+    if (this.directDependents[index] === undefined && this.budget.spend(isRead ? 1 : this.actions.length))
+      this.directDependents[index] = dependents(this.actions, index);
     return this.directDependents[index];
   }
 }

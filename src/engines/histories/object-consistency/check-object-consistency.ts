@@ -61,7 +61,8 @@ export function checkObjectConsistency(history: History, options: ObjectCheckOpt
   const checkModel = (model: ObjectModel): ModelResult =>
     checker.check(model, model === consistency ? budget : subBudget(budget, SECONDARY_MODEL_STEPS));
   const results = new Map<ObjectModel, ModelResult>();
-  const linearizable = checkModel('linearizable');
+  // Only a linearization can prove the requested model of an oversized history, so it gets the whole budget.
+  const linearizable = checker.isOversized ? checker.check('linearizable', budget) : checkModel('linearizable');
   results.set('linearizable', hasRealTime ? linearizable : { verdict: 'unknown', reason: NO_REAL_TIME });
   // A linearization respects process order, so it proves sequential consistency even without real-time information.
   const sequential =

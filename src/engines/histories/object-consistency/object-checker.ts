@@ -40,6 +40,8 @@ const LISTED_OPERATIONS_MAX = 8;
 const NO_SOURCES = 'the reads-from relation is known only for reads and writes of single registers';
 
 export class ObjectChecker {
+  /** True if the history has too many operations for every model except linearizability. */
+  readonly isOversized: boolean;
   private readonly history: History;
   private readonly spec: ModelSpec;
   private readonly model: Model;
@@ -54,24 +56,31 @@ export class ObjectChecker {
     this.model = modelOf(spec);
     this.actions = interpretAll(history.operations, this.model);
     this.operationsMax = hasOnlyRegisters(this.actions, this.model) ? REGISTER_OPERATIONS_MAX : OPERATIONS_MAX;
-    this.table = this.actions.length > this.operationsMax ? undefined : registerTable(this.actions, this.model);
+    this.isOversized = this.actions.length > this.operationsMax;
+    this.table = this.isOversized ? undefined : registerTable(this.actions, this.model);
   }
 
   check(model: ObjectModel, budget: Budget): ModelResult {
     if (model === 'linearizable') return this.linearizable(budget);
-    const { length } = this.actions;
-    if (length > this.operationsMax)
-      return unknown(`${length} operations are too many (at most ${this.operationsMax})`);
+    if (this.isOversized)
+      return unknown(`${this.actions.length} operations are too many (at most ${this.operationsMax})`);
     if (model === 'sequential') return this.sequential(budget);
     return this.table === undefined ? this.views(model, budget) : this.registers(model, this.table, budget);
   }
 
   private linearizable(budget: Budget): ModelResult {
-    const result = checkLinearizability(this.history, this.spec, {}, budget);
-    if (result.verdict === 'holds') return { verdict: 'holds' };
-    if (result.violation === undefined) return unknown(result.unknown?.sentence);
-    const { operations } = minimizeViolation(result.violation, this.spec, subBudget(budget, STEPS_TO_EXPLAIN));
-    return { verdict: 'violated', sentence: result.violation.sentence, operations };
+    const { history, spec } = this;
+    const { verdict, violation, unknown: undecided } = checkLinearizability(history, spec, {}, budget);
+    if (verdict === 'holds') return { verdict };
+    if (violation === undefined) return unknown(undecided?.sentence);
+    return {
+      verdict: 'violated',
+      sentence: violation.sentence,
+      // Minimization runs on demand, so that it does not spend the budget of the weaker models.
+      get operations() {
+        return minimizeViolation(violation, spec, subBudget(budget, STEPS_TO_EXPLAIN)).operations;
+      },
+    };
   }
 
   /** Derives the forced orderings first: they refute quickly, and otherwise constrain the search. */
