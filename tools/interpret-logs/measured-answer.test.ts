@@ -41,6 +41,17 @@ test('a step that is missing from traces, even if it repeats an earlier message'
   expect(outages ?? []).toEqual([]);
 });
 
+test.each([
+  ['four successes', (request: number) => request < 596, 'to 10:02:28 UTC'],
+  ['nothing', () => true, 'UTC until the logs end'],
+  ['the usual successes between them', (request: number) => request % 4 === 0, 'UTC until the logs end'],
+])('the period of failures that are followed by %s', async (_name, fails, end) => {
+  const { summary } = await interpret((_, request) => [
+    ['front', 0, served(request >= 480 && fails(request) ? 503 : 200, 5)],
+  ]);
+  expect(summary).toContain(`From 2026-05-04 10:02:00 ${end}`);
+});
+
 test('a hop that becomes slow', async () => {
   const { summary } = await interpret((isBad) => [
     ['front', 0, { msg: 'received' }],

@@ -121,6 +121,14 @@ export function findWindows(
   return joined.map((window) => ({ ...window, baseline: { ...rest } })).sort((a, b) => b.score - a.score);
 }
 
+const RECOVERY_BY_CHANCE_MAX = 0.001;
+
+/** Whether more trials follow the last of all hits than chance explains at the share of hits in a period. */
+export function endsInRecovery({ count, of }: Share, trials: ArrayLike<number>, hits: ArrayLike<number>): boolean {
+  const later = trials.length - countWhile(trials, (ms) => ms <= (hits[hits.length - 1] as number));
+  return (1 - count / (of + 1)) ** later < RECOVERY_BY_CHANCE_MAX;
+}
+
 /** Kadane's algorithm, where a hit earns 1 and each trial costs `cost`. */
 function richestRun(
   [from, until]: Window['hits'],

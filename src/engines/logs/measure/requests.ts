@@ -5,7 +5,7 @@ import type { Span } from '../model/time-index.ts';
 import type { RecordTable, RecordView } from '../table/record-table.ts';
 import { UNDATED } from '../table/scan-rows.ts';
 import type { Change, FirstError, Separator } from './change.ts';
-import { compare, findWindows, quantile, type Window } from './compare.ts';
+import { compare, endsInRecovery, findWindows, quantile, type Window } from './compare.ts';
 import { DurationHistogram, SLOW } from './duration-histogram.ts';
 import type { FirstErrors, TraceError } from './first-errors.ts';
 import { versionAt } from './sources.ts';
@@ -211,7 +211,7 @@ function describe(
       0.5,
     );
   const { hits, ...comparison } = window;
-  const endMs = services.find((each) => each.service === service)?.times.at(-1) ?? 0;
+  const own = services.find((each) => each.service === service) as ServiceRequests;
   return {
     ...comparison,
     trend,
@@ -219,13 +219,19 @@ function describe(
     nodes: mostFrequentFirst(counted, ({ node }) => node).map(([node]) => node),
     line: table.lineAt(ends.first.position),
     last: table.lineAt(ends.last.position),
-    isOngoing: hits[0] < hits[1] && reachesEnd(window, window.count, endMs),
+    isOngoing: hits[0] < hits[1] && lastsUntilEnd(window, trend, own.times, own.hits[trend]),
     medianMs: medianOf(counted),
     usualMs: medianOf(others.length > 0 || trend !== 'slow' ? others : requestsAround(window, service, trendOf, table)),
     slowdown: quantile(counted.filter(({ bareDuration }) => bareDuration > 0).map(slowdownOf), 0.5),
     only: findSeparator(counted, others, table),
     firstError: trend === 'slow' ? undefined : firstErrorOf(counted, firstErrors, table),
   };
+}
+
+/** Successes after the last failure show a recovery. Fast requests do not, because slow ones may be in flight. */
+export function lastsUntilEnd(window: Window, trend: string, trials: Float64Array, hits: Float64Array): boolean {
+  const isFailure = trend === 'failed' || trend === 'rejected';
+  return reachesEnd(window, window.count, trials.at(-1) ?? 0) && !(isFailure && endsInRecovery(window, trials, hits));
 }
 
 /** Whether the next hit would not have been due before the end. */

@@ -8,7 +8,7 @@ import type { Span } from '../../model/time-index.ts';
 import { failsFirst, hasFailed, requestedService, type Spans } from '../../table/signals/link-spans.ts';
 import { type Comparison, compare, countWhile, findWindows, quantile, type Share, type Window } from '../compare.ts';
 import { DurationHistogram } from '../duration-histogram.ts';
-import { mostFrequentFirst, reachesEnd } from '../requests.ts';
+import { lastsUntilEnd, mostFrequentFirst } from '../requests.ts';
 
 /**
  * - `failed`, `slow`: requests to the service
@@ -93,8 +93,10 @@ function changesOf(measure: Measure, spans: Spans, isSelected: (span: Span) => b
     .flatMap(([group, own]) => {
       if (own.hits.length === 0) return [];
       const trials = Float64Array.from(own.trials).sort();
-      const windows = windowsOf(trials, Float64Array.from(own.hits).sort(), trend);
-      return windows.filter(isSelected).map((window) => ({ group, window, endMs: trials.at(-1) as number }));
+      const ownHits = Float64Array.from(own.hits).sort();
+      return windowsOf(trials, ownHits, trend)
+        .filter(isSelected)
+        .map((window) => ({ group, window, isOngoing: lastsUntilEnd(window, trend, trials, ownHits) }));
     })
     .sort(
       (a, b) =>
@@ -148,7 +150,7 @@ const SPELLS = [
 ];
 
 function describe(
-  { group, window, endMs }: { readonly group: number; readonly window: Window; readonly endMs: number },
+  { group, window, isOngoing }: { readonly group: number; readonly window: Window; readonly isOngoing: boolean },
   { trend, groups, valuesMs }: Measure,
   hits: Uint8Array,
   spans: Spans,
@@ -175,7 +177,7 @@ function describe(
     service: services[group % CALLERS] as string,
     caller: trend === 'slow_transit' ? services[Math.floor(group / CALLERS)] : undefined,
     row: firstFailure?.row ?? (counted.find((row) => valuesMs[row] === medianMs) as number),
-    isOngoing: reachesEnd(window, window.count, endMs),
+    isOngoing,
     medianMs,
     usualMs: quantile(usualMs, 0.5),
     firstFailure,
