@@ -4,9 +4,13 @@ import { type MinimalHistory, minimizeViolation } from '../../src/engines/histor
 import type { Operation } from '../../src/engines/histories/history.ts';
 import type { RuledOutModels } from '../../src/engines/histories/lattice.ts';
 import { findClockSlack } from '../../src/engines/histories/linearizability/clock-slack.ts';
-import { checkLinearizability } from '../../src/engines/histories/linearizability/linearizability.ts';
+import {
+  checkLinearizability,
+  explanationBudget,
+} from '../../src/engines/histories/linearizability/linearizability.ts';
 import type { LinearizabilityResult, Violation } from '../../src/engines/histories/linearizability/result.ts';
 import { checkObjectConsistency } from '../../src/engines/histories/object-consistency/check-object-consistency.ts';
+import { OPERATIONS_MAX } from '../../src/engines/histories/object-consistency/object-checker.ts';
 import {
   OBJECT_MODELS,
   type ObjectModel,
@@ -43,9 +47,9 @@ export function checkLinearizable(historyCase: ObjectCase): Findings {
   const { verdict, violation, unknown, linearizations } = result;
   const weaker = violation === undefined ? undefined : weakerModels(violation, historyCase);
   const minimal =
-    violation === undefined
+    violation?.isLocated !== true
       ? undefined
-      : minimizeViolation(violation, plan.spec, subBudget(budget, MINIMIZATION_STEPS));
+      : minimizeViolation(violation, plan.spec, explanationBudget(budget, history, MINIMIZATION_STEPS));
   const witness =
     violation === undefined || minimal === undefined ? undefined : witnessOf(violation, minimal, historyCase);
   return {
@@ -71,7 +75,7 @@ export function checkLinearizable(historyCase: ObjectCase): Findings {
   };
 }
 
-/** Truncates a long counterexample, always keeping the culprit. */
+/** Truncates a long counterexample to the culprit and the latest other operations, which set the state that it saw. */
 function counterexampleOf(
   { operations, isMinimal }: MinimalHistory,
   culprit: Operation,
@@ -80,7 +84,7 @@ function counterexampleOf(
 ): Pick<NonNullable<HistoryReport['witness']>, 'minimal_history' | 'minimal_history_length' | 'is_minimal'> {
   if (operations.length <= operationsMax) return { minimal_history: operations.map(format), is_minimal: isMinimal };
   const others = operations.filter(({ invokedLine }) => invokedLine !== culprit.invokedLine);
-  const listed = [...others.slice(0, operationsMax - 1), culprit];
+  const listed = [...others.slice(1 - operationsMax), culprit];
   return { minimal_history: listed.map(format), minimal_history_length: operations.length };
 }
 
@@ -99,17 +103,15 @@ function weakerModels(
   { history, plan, context }: ObjectCase,
 ): RuledOutModels<ObjectModel> & Pick<HistoryReport, 'levels'> {
   const options = { model: plan.spec, consistency: 'linearizable' } as const;
-  const check = (checked: readonly Operation[]) =>
-    checkObjectConsistency({ ...history, operations: checked }, options, subBudget(context.budget, WEAKER_STEPS));
-  const partitionResult = check(operations);
-  const isAll = operations.length === history.operations.length;
-  const all = isAll
-    ? partitionResult
-    : history.operations.length > COMBINED_OPERATIONS_MAX
+  const check = (checked: readonly Operation[], operationsMax: number) =>
+    checked.length > operationsMax
       ? undefined
-      : check(history.operations);
+      : checkObjectConsistency({ ...history, operations: checked }, options, subBudget(context.budget, WEAKER_STEPS));
+  const partitionResult = check(operations, OPERATIONS_MAX);
+  const isAll = operations.length === history.operations.length;
+  const all = isAll ? partitionResult : check(history.operations, COMBINED_OPERATIONS_MAX);
   // Linearizability is already known to be violated, even if the recheck ran out of budget.
-  const ruledOut = ruleOut([...partitionResult.not, ...(all?.not ?? []), 'linearizable']);
+  const ruledOut = ruleOut([...(partitionResult?.not ?? []), ...(all?.not ?? []), 'linearizable']);
   const open = all === undefined ? OBJECT_MODELS : all.undecided.map(({ model }) => model);
   return { ...ruledOut, levels: objectLevels(ruledOut, open) };
 }
@@ -144,8 +146,8 @@ function outcomeOf(
   return `Undecided: ${scope}, ${unknown?.sentence ?? 'the budget is exhausted'}.`;
 }
 
-function anomalyOf({ culprit }: Violation): HistoryReport['anomalies'][number] {
-  const text = `the operation in line ${culprit.invokedLine} cannot be linearized`;
+function anomalyOf({ culprit, isLocated, sentence }: Violation): HistoryReport['anomalies'][number] {
+  const text = isLocated ? `the operation in line ${culprit.invokedLine} cannot be linearized` : sentence;
   return { type: 'not-linearizable', count: 1, forbidden: true, text };
 }
 
@@ -175,14 +177,14 @@ function witnessOf(
 }
 
 /** Step limit for testing whether clock skew could explain the violation. */
-const SLACK_STEPS = 2_000_000;
+const SLACK_STEPS = 4_000_000;
 
 function slackOf(
   { operations }: Violation,
   { operations: counterexample }: MinimalHistory,
   { history, plan, context }: ObjectCase,
 ): number | undefined {
-  const share = subBudget(context.budget, SLACK_STEPS);
+  const share = explanationBudget(context.budget, history, SLACK_STEPS);
   const slack = findClockSlack({ ...history, operations }, plan.spec, share, counterexample);
   return slack.outcome === 'holds_from' ? slack.slackNs : undefined;
 }
@@ -235,7 +237,9 @@ function adviceFor(
       text`If the value is left over from an earlier run, empty the store before the test or set ${arg('initial')} to it.`,
     );
   }
-  if (verdict === 'violated') {
+  if (violation?.isLocated === false) {
+    steps.push(text`To find the operation, raise ${arg('time_limit_ms')}, or check a shorter part of the history.`);
+  } else if (verdict === 'violated') {
     steps.push("Look up the operations of minimal_history in the store's logs: one of them returned a wrong result.");
   }
   if (slackNs !== undefined) {

@@ -17,7 +17,7 @@ import { type ParsedHistory, type ReadOptions, readHistory } from '../../src/eng
 import { dropUnitlessTimes } from '../../src/engines/histories/readers/times.ts';
 import { unusedInputOf } from '../../src/engines/histories/readers/unused-input.ts';
 import { addToAnswer, mergeAdditions } from '../../src/kernel/answer.ts';
-import type { Budget } from '../../src/kernel/budget.ts';
+import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
 import type { TextFile } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { attempt, FailureError, fail } from '../../src/kernel/failure.ts';
@@ -301,11 +301,12 @@ function renderDiagrams(
 /** Reading this many characters costs one budget step. */
 const CHARACTERS_PER_STEP = 32;
 
-/** Yields the file's chunks, and fails when the budget runs out. */
+/** Yields the file's chunks within a third of the time limit: sorting and indexing take longer, and cannot stop. */
 function* chunksWithinBudget(context: HistoryContext, file: TextFile): Generator<string> {
+  const budget = withTimeReserve(context.budget, 1 / 3);
   for (const chunk of withProgress(context, file)) {
     const steps = Math.ceil(chunk.length / CHARACTERS_PER_STEP);
-    if (!context.budget.spend(steps)) failOnTime(context.budget, file);
+    if (!budget.spend(steps)) failOnTime(budget, file);
     yield chunk;
   }
 }
@@ -318,10 +319,11 @@ function* withProgress({ progress }: HistoryContext, file: TextFile): Generator<
 }
 
 function failOnTime({ exhausted }: Budget, { bytes, bytesRead }: TextFile): never {
+  const reason = exhausted?.kind === 'time' ? 'reading may take a third of the time limit' : exhausted?.reason;
   return fail('time/exceeded', {
-    message: `only the first ${Math.floor((100 * bytesRead) / bytes)}% of the file was read: ${exhausted?.reason}`,
+    message: `only the first ${Math.floor((100 * bytesRead) / bytes)}% of the file was read: ${reason}`,
     path: 'path',
-    expected: 'a file that can be read within the time limit',
+    expected: 'a file that can be read and checked within the time limit',
     nextStep: text`raise ${arg('time_limit_ms')}, or check a shorter part of the history`,
   });
 }

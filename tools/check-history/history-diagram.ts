@@ -62,6 +62,7 @@ export function linearizabilityDiagram(
 
 function violationFinding(violation: Violation, model: Model, minimal: MinimalHistory | undefined) {
   const { culprit, sentence, states, longestPrefix = [], operations } = violation;
+  if (!violation.isLocated) return { sentence };
   const prefix = prefixOf(interpretAll(operations, model), model, culprit.completed);
   return {
     sentence,

@@ -1,7 +1,8 @@
 /** Results on both sides of the size limits for witnesses, weaker models and in-memory histories. */
 
 import { expect, test } from 'vitest';
-import { stepBudget } from '../../src/kernel/budget.ts';
+import { createBudget, stepBudget } from '../../src/kernel/budget.ts';
+import { attempt } from '../../src/kernel/failure.ts';
 import type { RenderedAnswer } from '../../src/kernel/render-answer.ts';
 import { checkStreaming } from './check-streaming.ts';
 import { handleCheckHistory } from './handler.ts';
@@ -67,6 +68,52 @@ test.each([
   const history = serial([...overlapping, { f: 'read', output: last, start_ns: 1e6, end_ns: 1e6 + 5 }]);
   const input = historyRequestSchema.parse({ history, consistency: 'sequential' });
   expect(handleCheckHistory(input, context()).verdict).toBe(verdict);
+});
+
+test('a truncated witness ends with the operations that precede the culprit', () => {
+  const chain = Array.from({ length: 50 }, (_, value) => ({ f: 'cas', input: [value, value + 1] }));
+  const { witness } = check([{ f: 'write', input: 0 }, ...chain, { f: 'read', output: 49 }], 'cas-register');
+  expect(witness?.minimal_history.map(({ line }) => line)).toEqual(Array.from({ length: 20 }, (_, at) => 33 + at));
+});
+
+/** One round of each model: an update, and an operation that observes it. */
+const STALE = {
+  register: (round: number, isStale: boolean) => [
+    { f: 'write', input: round % 5 },
+    { f: 'read', output: (round + (isStale ? 2 : 0)) % 5 },
+  ],
+  'fifo-queue': (round: number, isStale: boolean) => [
+    { f: 'enqueue', input: round },
+    { f: 'dequeue', output: isStale ? round - 50 : round },
+  ],
+};
+
+test.each(Object.entries(STALE))('no budget makes the check of a %s blame a correct operation', (model, roundOf) => {
+  const operations = Array.from({ length: 1_200 }, (_, round) => roundOf(round, round === 1_100)).flat();
+  const history = serial(operations.map((each, index) => ({ ...each, process: index % 5, end_ns: 10 * index + 19 })));
+  const input = historyRequestSchema.parse({ history, model });
+  const blamed = new Set<number | undefined>();
+  for (let steps = 500; steps < 200_000; steps = Math.ceil(1.3 * steps)) {
+    const report = rendered(handleCheckHistory(input, { ...context(), budget: stepBudget(steps) }));
+    if (report.verdict === 'violated') blamed.add(report.witness?.culprit?.line);
+    if (report.verdict === 'unknown') expect(report.summary).not.toContain('too many orders');
+    else if (report.witness === undefined)
+      expect(report.summary).toContain('ended the search for the faulty operation');
+  }
+  expect(blamed).toEqual(new Set(model === 'register' ? [undefined, 2202] : [2202]));
+});
+
+test.each([
+  [300, 'holds'],
+  [400, 'reading may take a third of the time limit'],
+])('a file that is read after %i ms of 1,000 gives "%s"', (nowMs, expected) => {
+  const history = serial(Array.from({ length: 2_000 }, (_, at) => STALE.register(at >> 1, false)[at % 2]!));
+  const file = { chunks: [history], bytes: history.length, bytesRead: history.length };
+  const files = { list: () => [], read: (_path, use) => use(file) } as HistoryContext['files'];
+  const budget = createBudget({ steps: 1e8, deadline: { nowMs: () => nowMs, atMs: 1000, limitMs: 1000 } });
+  const input = historyRequestSchema.parse({ path: 'history.jsonl' });
+  const result = attempt(() => handleCheckHistory(input, { ...context(), budget, files }));
+  expect(result.ok ? result.value.verdict : result.failure.message).toContain(expected);
 });
 
 test('a streamed history is rejected for a consistency model other than linearizability', () => {

@@ -97,22 +97,23 @@ class DependencyClosure {
   /** Removes the removable operations of `chunk`, with their dependents. Undefined if none can be removed. */
   without(remaining: readonly number[], chunk: readonly number[]): readonly number[] | undefined {
     const removed = new Set<number>();
-    const present = new Set(remaining);
+    const isPresent = new Uint8Array(this.actions.length);
+    for (const index of remaining) isPresent[index] = 1;
     for (const index of chunk) {
-      const closure = removed.has(index) ? undefined : this.closureOf(index, present);
+      const closure = removed.has(index) ? undefined : this.closureOf(index, isPresent);
       if (closure !== undefined) for (const current of closure) removed.add(current);
     }
     return removed.size === 0 ? undefined : remaining.filter((index) => !removed.has(index));
   }
 
   /** The operation and its transitive dependents. Undefined if they include the culprit or an unremovable operation. */
-  private closureOf(index: number, present: ReadonlySet<number>): ReadonlySet<number> | undefined {
+  private closureOf(index: number, isPresent: Uint8Array): ReadonlySet<number> | undefined {
     const closure = new Set([index]);
     for (const current of closure) {
       if (current === this.culprit) return undefined;
       const dependents = this.dependentsOf(current);
       if (dependents === undefined || !this.budget.spend(dependents.length)) return undefined;
-      for (const other of dependents) if (present.has(other)) closure.add(other);
+      for (const other of dependents) if (isPresent[other] === 1) closure.add(other);
     }
     return closure;
   }

@@ -22,6 +22,8 @@ export type ClockSlack =
 
 const FIRST_SLACK_NS = 1000;
 const STEPS_PER_CHECK = 5_000_000;
+/** Each attempt sorts and indexes the history again before its search spends a step. */
+const SETUP_STEPS_PER_OPERATION = 10;
 
 /** `history` must be non-linearizable. `counterexample` is a subset of its operations that is non-linearizable too. */
 export function findClockSlack(
@@ -44,6 +46,7 @@ export function findClockSlack(
 
 /** Whether the client's results are possible if the other clients' operations may have happened at any time. */
 function othersCanExplain(history: History, spec: ModelSpec, budget: Budget, client: number | undefined): boolean {
+  if (!budget.spend(SETUP_STEPS_PER_OPERATION * history.operations.length)) return true;
   const own = history.operations.filter(({ process }) => process === client);
   const others = history.operations.filter(({ process, outcome }) => process !== client && outcome !== 'failed');
   const operations = [
@@ -68,6 +71,8 @@ function searchSlack(history: History, spec: ModelSpec, budget: Budget, lowerBou
     let slackNs = Math.min(lowerBoundNs ?? FIRST_SLACK_NS, spanNs);
     holdsNs === undefined || holdsNs - violatedNs > 1;
   ) {
+    if (!budget.spend(SETUP_STEPS_PER_OPERATION * history.operations.length))
+      return { outcome: 'unknown', violatedNs, reason: budget.exhausted?.reason ?? '' };
     const share = subBudget(budget, STEPS_PER_CHECK);
     const { verdict, unknown } = checkLinearizability(withSlack(history, slackNs), spec, { explain: false }, share);
     if (verdict === 'unknown') return { outcome: 'unknown', violatedNs, reason: unknown?.sentence ?? '' };

@@ -3,42 +3,42 @@
  * that point are treated as open.
  */
 import { attempt } from '../../../kernel/failure.ts';
+import { bisect } from '../bisect.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { interpretAll } from './partition.ts';
 
 export type CheckFunction = (actions: readonly ActionEntry[]) => 'holds' | 'violated' | 'unknown';
 
 /**
- * The history is known to be linearizable before event `notBefore`. If `check` returns unknown for a prefix, the search
- * moves on to longer prefixes, and returns the last completion in the worst case.
+ * Searches outward from event `guess`, because each check costs as much as the whole prefix. The history is known to be
+ * linearizable before event `notBefore`. Undefined if a check is undecided: any result could then blame a correct
+ * operation.
  */
 export function findCulprit(
   actions: readonly ActionEntry[],
   model: Model,
-  notBefore: number,
+  { guess, notBefore }: { readonly guess: number; readonly notBefore: number },
   check: CheckFunction,
 ): ActionEntry | undefined {
   const completions = actions
     .filter(({ operation }) => operation.completed !== Infinity && operation.completed >= notBefore)
     .sort((a, b) => a.operation.completed - b.operation.completed);
-  const isViolatedBy = (index: number): boolean => {
-    const completed = completions[index]?.operation.completed ?? Infinity;
-    return index >= completions.length - 1 || check(prefixOf(actions, model, completed)) === 'violated';
-  };
-  // Exponential search, because the culprit is almost always among the first candidates.
-  let low = -1;
-  let high = 0;
-  while (!isViolatedBy(high)) {
-    low = high;
-    high = 2 * high + 1;
+  const eventAt = (index: number): number => completions[index]?.operation.completed ?? Infinity;
+  let holds = -1;
+  let violated = completions.length - 1;
+  let next = Math.min(
+    bisect(completions.length, (index) => eventAt(index) < guess),
+    violated - 1,
+  );
+  for (let stride = 1; violated - holds > 1; stride *= 2) {
+    const index = holds < next && next < violated ? next : (holds + violated) >> 1;
+    const verdict = check(prefixOf(actions, model, eventAt(index)));
+    if (verdict === 'unknown') return undefined;
+    if (verdict === 'holds') holds = index;
+    else violated = index;
+    next = verdict === 'holds' ? index + stride : index - stride;
   }
-  high = Math.min(high, completions.length - 1);
-  while (high - low > 1) {
-    const middle = (low + high) >>> 1;
-    if (isViolatedBy(middle)) high = middle;
-    else low = middle;
-  }
-  return completions[high];
+  return completions[violated];
 }
 
 /** The prefix of the partition up to `event`, with in-flight operations marked open. */

@@ -65,6 +65,9 @@ export function dovetail(
   let active: SearchTask[] = [];
   let admitted = 0;
   let peakConfigurations = 0;
+  // Without a budget only the first slice runs, which does not repay indexing a long partition.
+  if (budget.exhausted !== undefined && partitions.some(({ length }) => length > FIRST_SLICE_STEPS))
+    return { decided, undecided, peakConfigurations };
   const giveUp = (tasks: readonly SearchTask[], cause: UndecidedPartition['cause']): void => {
     undecided.push(...tasks.map(({ problem, peaks }) => ({ problem, cause, peaks })));
   };

@@ -21,6 +21,7 @@ export interface ViolatedPartition {
   readonly key: Value | undefined;
   readonly actions: readonly ActionEntry[];
   readonly culprit: ActionEntry;
+  readonly isLocated: boolean;
   /** A small non-linearizable subset, if a fast path found one. */
   readonly conflict: readonly ActionEntry[] | undefined;
   /** The failed operations of the history. */
@@ -49,13 +50,13 @@ export function explainViolation(
   model: Model,
   budget: Budget,
 ): Violation {
-  const { key, actions, culprit, conflict } = partition;
+  const { key, actions, culprit, isLocated, conflict } = partition;
   const before = prefixOf(actions, model, culprit.operation.completed).filter(
     ({ operation }) => operation.id !== culprit.operation.id,
   );
-  const isShort = before.length <= OPERATIONS_MAX;
-  const states = isShort ? possibleStates(before, culprit, model, budget) : [];
-  const longestPrefix = isShort ? findLinearization(before, model, budget) : undefined;
+  const hasStates = isLocated && before.length <= OPERATIONS_MAX;
+  const states = hasStates ? possibleStates(before, culprit, model, budget) : [];
+  const longestPrefix = hasStates ? findLinearization(before, model, budget) : undefined;
   const describeEntry = ({ action, operation }: ActionEntry): string =>
     `${labels.process(operation)} ${model.describe(action)} (${labels.location(operation)})`;
   const unwritten = explainUnwrittenValue(partition, labels, model);
@@ -67,7 +68,10 @@ export function explainViolation(
   return {
     key,
     culprit: culprit.operation,
-    sentence: `${describeEntry(culprit)}, ${reason}`,
+    isLocated,
+    sentence: isLocated
+      ? `${describeEntry(culprit)}, ${reason}`
+      : `every order fails at or after ${labels.location(culprit.operation)}, but a limit ended the search for the faulty operation`,
     states,
     longestPrefix,
     isUnwritten: unwritten !== undefined,
@@ -188,7 +192,7 @@ function stepLimit(operations: number): number {
   return 200_000 + 100 * operations;
 }
 
-function lastCompleted(actions: readonly ActionEntry[]): ActionEntry | undefined {
+export function lastCompleted(actions: readonly ActionEntry[]): ActionEntry | undefined {
   return actions
     .filter(({ operation }) => operation.completed !== Infinity)
     .reduce<ActionEntry | undefined>(

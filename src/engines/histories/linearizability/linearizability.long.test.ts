@@ -37,6 +37,7 @@ describe('the result', () => {
         key: undefined,
         culprit: stale,
         sentence: 'process c read 1 (line 5), but at that point the value had to be 2 (written by process b)',
+        isLocated: true,
         isUnwritten: false,
         states: [{ state: '2', why: 'the operation would have returned 2', writers: [second] }],
         previousOk: second,

@@ -8,7 +8,7 @@
  * Comput. 26(4), 1997), so the searches have step and memory limits. If a partition exceeds them, the verdict is
  * unknown unless another partition is violated.
  */
-import { type Budget, type Progress, subBudget } from '../../../kernel/budget.ts';
+import { type Budget, type Progress, subBudget, withTimeReserve } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
@@ -18,6 +18,7 @@ import {
   checkBySearch,
   explainViolation,
   findLinearization,
+  lastCompleted,
   type OperationLabels,
   sourceLabels,
   type ViolatedPartition,
@@ -42,8 +43,16 @@ const BYTES_MAX = 150_000_000;
 /** Step limit for explaining a violation, taken from the caller's budget. */
 const EXPLANATION_STEPS = 20_000_000;
 
+/** From this length on, indexing a history takes a noticeable part of the time limit. */
+const LONG_HISTORY_OPERATIONS = 50_000;
+
+/** Ends early for a long history, because a check that has begun indexes all of it before it spends a step. */
+export function explanationBudget(budget: Budget, { operations }: History, steps: number): Budget {
+  return subBudget(operations.length < LONG_HISTORY_OPERATIONS ? budget : withTimeReserve(budget, 2 / 3), steps);
+}
+
 /** The culprit of a partition and a small non-linearizable subset. */
-type Blame = Pick<ViolatedPartition, 'culprit' | 'conflict'>;
+type Blame = Pick<ViolatedPartition, 'culprit' | 'isLocated' | 'conflict'>;
 
 export function checkLinearizability(
   history: History,
@@ -80,7 +89,7 @@ export function checkLinearizability(
   });
   const violated = (partition: Partition, blame: (share: Budget) => Blame): LinearizabilityResult => {
     if (!explain) return toResult('violated');
-    const share = subBudget(budget, EXPLANATION_STEPS);
+    const share = explanationBudget(budget, history, EXPLANATION_STEPS);
     const failed = history.operations.filter(({ outcome }) => outcome === 'failed');
     const violation = explainViolation({ ...partition, ...blame(share), failed }, naming, model, share);
     return toResult('violated', { violation });
@@ -119,16 +128,19 @@ function blameByFastPath(
   model: Model,
   budget: Budget,
 ): Blame {
-  const result = findCulprit(actions, model, 0, (prefix) => {
+  // Without a budget to find an earlier one, the operation that completes the conflict is the culprit.
+  const suspect = lastCompleted(conflict) as ActionEntry;
+  const result = findCulprit(actions, model, { guess: suspect.operation.completed, notBefore: 0 }, (prefix) => {
+    if (!budget.spend(prefix.length)) return 'unknown';
     const verdict = checkByFastPath(prefix, model);
     // Open operations in a prefix may violate the fast path's precondition; fall back to search.
     if (verdict === undefined) return checkBySearch(prefix, model, BYTES_MAX, budget);
     return verdict.conflict === undefined ? 'holds' : 'violated';
   });
-  const culprit = result ?? lastOf(conflict);
+  if (result === undefined) return { culprit: suspect, isLocated: true, conflict };
   // Prefer a conflict among the operations that completed no later than the culprit.
-  const completed = actions.filter(({ operation }) => operation.completed <= culprit.operation.completed);
-  return { culprit, conflict: checkByFastPath(completed, model)?.conflict ?? conflict };
+  const completed = actions.filter(({ operation }) => operation.completed <= result.operation.completed);
+  return { culprit: result, isLocated: true, conflict: checkByFastPath(completed, model)?.conflict ?? conflict };
 }
 
 function blameBySearch(
@@ -139,14 +151,13 @@ function blameBySearch(
 ): Blame {
   const { actions, events } = problem;
   const event = events[violatedFrom] ?? 0;
-  const { operation } = actions[event < 0 ? ~event : event] as ActionEntry;
-  const from = event < 0 ? operation.completed : operation.invoked;
-  const culprit = findCulprit(actions, model, from, (prefix) => checkBySearch(prefix, model, bytesMax, budget));
-  return { culprit: culprit ?? lastOf(actions), conflict: undefined };
-}
-
-function lastOf(actions: readonly ActionEntry[]): ActionEntry {
-  return actions.reduce((last, entry) => (entry.operation.completed > last.operation.completed ? entry : last));
+  // The operation that the search could not get past.
+  const suspect = actions[event < 0 ? ~event : event] as ActionEntry;
+  const from = event < 0 ? suspect.operation.completed : suspect.operation.invoked;
+  const culprit = findCulprit(actions, model, { guess: from, notBefore: from }, (prefix) =>
+    checkBySearch(prefix, model, bytesMax, budget),
+  );
+  return { culprit: culprit ?? suspect, isLocated: culprit !== undefined, conflict: undefined };
 }
 
 function describeUnknown(
@@ -162,23 +173,27 @@ function describeUnknown(
   const cause = worst?.cause === 'memory' ? 'memory' : 'steps';
   const limit =
     cause === 'memory' ? 'the search ran out of memory' : (budget.exhausted?.reason ?? 'the budget is exhausted');
+  const advice = concurrencyAdvice(open, overlapping);
+  const isConcurrency = advice !== undefined || cause === 'memory';
   return {
     key: worst === undefined ? unresolved[0]?.key : partitionOf(worst, unresolved).key,
     cause,
-    sentence: `${limit}: up to ${overlapping} operations are concurrent, ${open} of which never completed, so there are too many orders to search`,
-    advice: adviceFor(open, overlapping, cause),
+    sentence: isConcurrency
+      ? `${limit}: up to ${overlapping} operations are concurrent, ${open} of which never completed, so there are too many orders to search`
+      : limit,
+    advice: advice ?? (cause === 'memory' ? 'check a shorter part of the history' : 'allow more time'),
     overlapping,
     open,
     peakConfigurations,
   };
 }
 
-function adviceFor(open: number, overlapping: number, cause: 'steps' | 'memory'): string {
+/** Undefined if too few operations overlap to explain why the search did not finish. */
+function concurrencyAdvice(open: number, overlapping: number): string | undefined {
   if (open > overlapping / 2) {
     return `${open} operations never completed, so they are concurrent with every later operation: determine their outcomes, or check a part of the history with fewer of them`;
   }
-  if (overlapping > 12) return 'use fewer clients per key, or write unique values';
-  return cause === 'memory' ? 'check a shorter part of the history' : 'allow more time';
+  return overlapping > 12 ? 'use fewer clients per key, or write unique values' : undefined;
 }
 
 function linearizationsOf(

@@ -25,6 +25,8 @@ export interface Violation {
   readonly key: Value | undefined;
   /** The first operation whose completion makes the history non-linearizable. */
   readonly culprit: Operation;
+  /** False if the budget ran out first. `culprit` then only marks where the search failed, and may be correct. */
+  readonly isLocated: boolean;
   /** A one-sentence explanation that names the operations. */
   readonly sentence: string;
   /** Whether the culprit observed a value that no write can have produced. */

@@ -5,7 +5,7 @@ import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Text } from '../../../kernel/text.ts';
 import type { Operation, Value } from '../history.ts';
 import { isList, sameValue } from '../values.ts';
-import type { Action, Footprint } from './model.ts';
+import type { Action, ActionEntry, Footprint } from './model.ts';
 
 /** Maps each function name in a history to the model's canonical verb. */
 export type Verbs = ReadonlyMap<string, string>;
@@ -31,6 +31,18 @@ export function failModelMismatch(
   details: { readonly received: string; readonly expected: string; readonly nextStep: Text },
 ): never {
   fail('input/invalid', { message, path: `line ${operation.invokedLine}`, ...details });
+}
+
+/** The indexes other than `index` whose entries match. A loop, because minimization scans once per write. */
+export function othersWhere(
+  actions: readonly ActionEntry[],
+  index: number,
+  matches: (entry: ActionEntry) => boolean,
+): number[] {
+  const others: number[] = [];
+  for (let other = 0; other < actions.length; other++)
+    if (other !== index && matches(actions[other] as ActionEntry)) others.push(other);
+  return others;
 }
 
 /** The expected and the new value of a compare-and-set. */

@@ -1,7 +1,7 @@
 /** A lock that can be acquired when free and released when held. Any process may release it, as many locks allow. */
 import type { Operation } from '../history.ts';
 import { LOCK_FUNCTIONS } from '../interpretation/function-names.ts';
-import { updateAction, verbOf, verbTable, wholeObjectOf } from './actions.ts';
+import { othersWhere, updateAction, verbOf, verbTable, wholeObjectOf } from './actions.ts';
 import type { Action, ActionEntry, Model } from './model.ts';
 
 const VERBS = verbTable({ acquire: LOCK_FUNCTIONS, release: ['release', 'unlock'] });
@@ -29,10 +29,9 @@ function interpret(operation: Operation): Action | undefined {
 /** Pairs an acquire with the next release by the same process, and vice versa. */
 function partnerOf(actions: readonly ActionEntry[], index: number): readonly number[] {
   const process = actions[index]?.operation.process;
-  const own = actions.flatMap(({ operation }, other) => (operation.process === process ? [other] : []));
-  const at = own.indexOf(index);
+  const own = othersWhere(actions, index, ({ operation }) => operation.process === process);
   const isAcquisition = actions[index]?.action.f === 'acquire';
-  const partner = own[isAcquisition ? at + 1 : at - 1];
+  const partner = isAcquisition ? own.find((other) => other > index) : own.findLast((other) => other < index);
   if (partner === undefined) return [];
   return actions[partner]?.action.f === (isAcquisition ? 'release' : 'acquire') ? [partner] : [];
 }

@@ -5,7 +5,7 @@
 
 import type { Operation, Value } from '../history.ts';
 import { isList, sameValue, show } from '../values.ts';
-import { updateAction, type Verbs, verbOf, verbTable, wholeObjectOf } from './actions.ts';
+import { othersWhere, updateAction, type Verbs, verbOf, verbTable, wholeObjectOf } from './actions.ts';
 import type { Action, ActionEntry, Model } from './model.ts';
 
 interface Discipline {
@@ -86,11 +86,10 @@ export function queueDependents(actions: readonly ActionEntry[], index: number):
   if (removed === undefined || isEmptyTake(removed)) return [];
   const value = elementOf(removed);
   // An open take may have removed any element, so every other operation depends on it.
-  if (value === undefined) return actions.map((_, other) => other).filter((other) => other !== index);
-  return actions.flatMap(({ action }, other) => {
+  if (value === undefined) return othersWhere(actions, index, () => true);
+  return othersWhere(actions, index, ({ action }) => {
     const element = elementOf(action);
-    const isDependent = element === undefined || sameValue(element, value);
-    return isDependent && other !== index && !isEmptyTake(action) ? [other] : [];
+    return (element === undefined || sameValue(element, value)) && !isEmptyTake(action);
   });
 }
 

@@ -15,6 +15,7 @@ import { isList, sameValue, show } from '../values.ts';
 import {
   casPair,
   failModelMismatch,
+  othersWhere,
   pairOf,
   readAction,
   updateAction,
@@ -23,7 +24,7 @@ import {
   verbTable,
   wholeObjectOf,
 } from './actions.ts';
-import type { Action, ActionEntry, Model } from './model.ts';
+import type { Action, Model } from './model.ts';
 
 const FUNCTIONS = { read: ['read', 'get', 'r', 'load'], write: ['write', 'put', 'set', 'w', 'store'] };
 const VERBS = verbTable(FUNCTIONS);
@@ -82,8 +83,7 @@ function createModel(
       const provider = actions[index]?.action;
       if (provider === undefined || provider.isRead) return [];
       const written = writtenValue(provider, initial);
-      const observes = ({ action }: ActionEntry): boolean => mayObserve(action, provider, written, mayBecome);
-      return actions.flatMap((entry, other) => (other !== index && observes(entry) ? [other] : []));
+      return othersWhere(actions, index, ({ action }) => mayObserve(action, provider, written, mayBecome));
     },
     fastPath: 'register',
   };

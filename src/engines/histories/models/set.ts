@@ -8,6 +8,7 @@ import { isList, sameValue, show } from '../values.ts';
 import {
   indexOfValue,
   listOutput,
+  othersWhere,
   readAction,
   sorted,
   updateAction,
@@ -78,10 +79,11 @@ function has(state: Value, element: Value): boolean {
 function dependents(actions: readonly ActionEntry[], index: number): readonly number[] {
   const removed = actions[index]?.action;
   if (removed === undefined || removed.isRead) return [];
-  return actions.flatMap(({ action }, other) => {
-    const isDependent = other !== index && (action.f === 'read' || sameValue(action.argument, removed.argument));
-    return isDependent ? [other] : [];
-  });
+  return othersWhere(
+    actions,
+    index,
+    ({ action }) => action.f === 'read' || sameValue(action.argument, removed.argument),
+  );
 }
 
 function describe({ f, argument, result }: Action): string {

@@ -8,7 +8,7 @@ import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { renderReceived } from '../../../kernel/failure.ts';
 import type { Operation, Value } from '../history.ts';
 import { isList, isObject, type JsonObject, sameValue, show } from '../values.ts';
-import { failModelMismatch, updateAction, type Verbs, verbOf, verbTable } from './actions.ts';
+import { failModelMismatch, othersWhere, updateAction, type Verbs, verbOf, verbTable } from './actions.ts';
 import type { Action, ActionEntry, Model } from './model.ts';
 
 type MicroVerb = 'r' | 'w' | 'append';
@@ -143,7 +143,5 @@ function transactionDependents(actions: readonly ActionEntry[], index: number): 
         sameValue(key, writtenKey) &&
         (sameValue(value, written) || (isList(value) && value.some((element) => sameValue(element, written)))),
     );
-  return actions.flatMap(({ action }, other) =>
-    other !== index && microsOf(action).some(observesWrite) ? [other] : [],
-  );
+  return othersWhere(actions, index, ({ action }) => microsOf(action).some(observesWrite));
 }

@@ -32,7 +32,7 @@ export type ModelResult =
  * searches are bounded by their budget instead.
  */
 const REGISTER_OPERATIONS_MAX = 2_000;
-const OPERATIONS_MAX = 20_000;
+export const OPERATIONS_MAX = 20_000;
 const STEPS_TO_EXPLAIN = 200_000;
 const STEPS_PER_CHECK = 10_000;
 
