@@ -31,7 +31,7 @@ test.for([...new Set(released.map(({ page }) => page))])('%s', (page, { skip }) 
 });
 
 test('each break is a released command, and has an upgrade step', () => {
-  const [steps] = /### Upgrade steps\n.*?(?=\n#)/s.exec(read('CHANGELOG.md')) ?? [];
+  const [steps] = /### Upgrade steps\n.*?(?=\n#{2,3} )/s.exec(read('CHANGELOG.md')) ?? [];
   for (const { commands, step } of BREAKS) {
     expect(released.map((each) => each.command)).toEqual(expect.arrayContaining([...commands]));
     expect(steps).toContain(step);

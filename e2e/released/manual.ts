@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { canRun, commandsOf, inertProgram, isSlow, withSmallSample } from '../../scripts/docs/commands.ts';
 import { stepsOf } from '../transcript.ts';
 
-/** Version 0.9.0. */
-const RELEASE = 'ad320d4c7336c5c62d6f54c9cb9a079f31285321';
+/** Version 0.10.0. */
+const RELEASE = 'cc46dee0b079ebe8f01c0d2200a6dbea321c8e0a';
 
 export const OUTCOMES_FILE = fileURLToPath(new URL('outcomes.jsonl', import.meta.url));
 
