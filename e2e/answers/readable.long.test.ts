@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { present } from '../../src/kernel/answer.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { spellText, type Text } from '../../src/kernel/text.ts';
@@ -93,13 +94,13 @@ describe.each(registry.tools.map((tool) => [tool.name, tool] as const))('%s', (_
     const used = new Set<number>();
     for (const request of requestsOf(tool)) {
       const summary = answers.get(JSON.stringify(request))?.summary;
-      const checked = rules.map((rule, index) => (input: Record<string, unknown>) => {
-        const outcome = attempt(() => rule(input));
+      const checked = rules.map((rule, index) => (input: Record<string, unknown>, budget: Budget) => {
+        const outcome = attempt(() => rule(input, budget));
         if (!outcome.ok || outcome.value !== undefined) used.add(index);
         // A refused request has no summary.
         if (outcome.ok && summary !== undefined)
           for (const note of requiredNotes(outcome.value ?? {})) expect(summary).toContain(spellText(note));
-        return rule(input);
+        return rule(input, budget);
       });
       attempt(() => readArguments({ ...tool, inputRules: checked }, request));
     }

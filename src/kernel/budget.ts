@@ -5,6 +5,9 @@
  * An exhausted budget yields `unknown`, never `holds`.
  */
 
+import { fail } from './failure.ts';
+import { arg, text } from './text.ts';
+
 export interface Budget {
   /** Spends `steps` (default 1). Returns false, permanently, once the budget is exhausted or the call is canceled. */
   spend(steps?: number): boolean;
@@ -113,6 +116,15 @@ export function withTimeReserve(parent: Budget, fraction: number | (() => number
       return parent.stepsSpent;
     },
   };
+}
+
+/** For work that has no partial result. A step limit does not end it. */
+export function failIfOutOfTime({ exhausted }: Budget): void {
+  if (exhausted === undefined || exhausted.kind === 'steps') return;
+  fail('time/exceeded', {
+    message: `the computation stopped before it had a result: ${exhausted.reason}`,
+    nextStep: text`Raise ${arg('time_limit_ms')}.`,
+  });
 }
 
 function outOfTime(limitMs: number | undefined): Exhaustion {

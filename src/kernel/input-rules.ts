@@ -3,6 +3,7 @@
  * name, a redundant argument. Each rule adds what it assumed or omitted to the answer.
  */
 import { type Additions, type Answer, mergeAdditions, present, underAssumption } from './answer.ts';
+import { type Budget, failIfOutOfTime, stepBudget } from './budget.ts';
 import { listText, type Text } from './text.ts';
 
 /** A rule adds nothing to the answer only if its change keeps the meaning of the request. */
@@ -26,28 +27,46 @@ export interface Reading {
 export interface Undecided {
   /** The sentence that says why there is no verdict. */
   readonly reason: Text;
-  /** The clause under which the tool's own outcome is true, e.g. "the DCS runs on other machines". */
-  readonly assumption: Text;
+  /**
+   * The clause under which the tool's own outcome is true, e.g. "the DCS runs on other machines". It is absent if the
+   * model lacks what the request asks about. The request is then declined, and the tool does not run.
+   */
+  readonly assumption?: Text;
+  /** The reason is itself a violation, so the verdict is `violated`, whatever the tool finds under the assumption. */
+  readonly isViolation?: boolean;
 }
 
 /** Returns undefined if the rule does not apply. */
-export type InputRule<Input> = (input: Input) => Adjustment<Input> | undefined;
+export type InputRule<Input> = (input: Input, budget: Budget) => Adjustment<Input> | undefined;
 
 export interface AdjustedInput<Input> {
   readonly input: Input;
   readonly additions: Additions;
   readonly undecided: readonly Undecided[];
   readonly otherReadings: readonly Reading[];
+  /** The whole answer, if a rule has declined the request. */
+  readonly decline?: Answer;
 }
 
-/** Each rule sees the changes of the rules before it. */
-export function applyInputRules<Input>(given: Input, rules: readonly InputRule<Input>[]): AdjustedInput<Input> {
+/** Each rule sees the changes of the rules before it. A decline ends the list, and discards the notes of the others. */
+export function applyInputRules<Input>(
+  given: Input,
+  rules: readonly InputRule<Input>[],
+  budget: Budget = stepBudget(Infinity),
+): AdjustedInput<Input> {
   let input = given;
   const adjustments: Adjustment<Input>[] = [];
   for (const rule of rules) {
-    const adjustment = rule(input);
+    const adjustment = rule(input, budget);
+    // A rule that ran out of time may have missed a reason to withhold the verdict.
+    failIfOutOfTime(budget);
     if (adjustment === undefined) continue;
     input = { ...input, ...adjustment.change };
+    const { undecided } = adjustment;
+    if (undecided !== undefined && undecided.assumption === undefined) {
+      const decline = { ...mergeAdditions(adjustment), outcome: undecided.reason };
+      return { input, additions: {}, undecided: [undecided], otherReadings: [], decline };
+    }
     adjustments.push(adjustment);
   }
   const undecided = present(adjustments.map((each) => each.undecided));
@@ -59,7 +78,7 @@ export function applyInputRules<Input>(given: Input, rules: readonly InputRule<I
 export function adjustedAnswer(answer: Answer, { additions, undecided }: AdjustedInput<unknown>): Answer {
   const [first, ...others] = undecided;
   if (first === undefined) return { ...mergeAdditions(answer, additions), outcome: answer.outcome };
-  const assumed = listText(undecided.map(({ assumption }) => assumption));
+  const assumed = listText(present(undecided.map(({ assumption }) => assumption)));
   const conditions = [...others.map(({ reason }) => reason), underAssumption(assumed, answer.outcome)];
   // The tool's facts and remedy are true only under the assumption, so they must not precede it.
   const { facts = [], remedy, details = [], nextSteps = [] } = answer;

@@ -122,6 +122,19 @@ export function unknown(evidence: Evidence): Verdict {
   return construct('unknown', evidence);
 }
 
+/** The verdict on a question that the model does not cover. The result has no figures. */
+export function declined(answer: Answer, basis: Basis = 'proof'): Verdict {
+  return unknown({ ...answer, basis, exercised: {} });
+}
+
+/** The verdict of a tool that designs or generates something. It is undefined if the result does what was asked. */
+export type Shortfall = 'violated' | 'unknown' | undefined;
+
+export function withShortfall(answer: Answer, status: Shortfall, coverage: Coverage): WithOptionalVerdict<object> {
+  if (status === undefined) return { answer };
+  return (status === 'violated' ? violated : unknown)({ ...answer, ...coverage });
+}
+
 /** A combined result is only as strong as its weakest part. */
 export function weakestBasis(bases: readonly Basis[]): Basis {
   return BASES.findLast((basis) => bases.includes(basis)) ?? 'observed';

@@ -49,7 +49,7 @@ const MODEL_RULES: readonly Rule[] = [
 export const CONSISTENCY_INPUT_RULES = [...SETTING_RULES, ...skipWhen(lacksConsistencyModel, MODEL_RULES)];
 
 function skipWhen(isSkipped: (request: ConsistencyRequest) => boolean, rules: readonly Rule[]): Rule[] {
-  return rules.map((rule) => (request) => (isSkipped(request) ? undefined : rule(request)));
+  return rules.map((rule) => (request, budget) => (isSkipped(request) ? undefined : rule(request, budget)));
 }
 
 function moveVersion(request: ConsistencyRequest): Adjusted {

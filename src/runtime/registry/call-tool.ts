@@ -13,7 +13,7 @@ import { adjustedAnswer } from '../../kernel/input-rules.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { renderAnswer } from '../../kernel/render-answer.ts';
 import type { SuggestedCall } from '../../kernel/suggested-call.ts';
-import { type Exercised, isAnythingExercised } from '../../kernel/verdict.ts';
+import { declined, type Exercised, isAnythingExercised } from '../../kernel/verdict.ts';
 import { nextCallsField } from '../schemas/common-fields.ts';
 import { flattenSettings } from '../schemas/flatten-settings.ts';
 import { isBrief, toBriefResult } from './brief-result.ts';
@@ -22,7 +22,7 @@ import type { Draw, ToolContext, ToolResult } from './define-tool.ts';
 import { limitResultSize } from './limit-result-size.ts';
 import { toolForArguments } from './list-choices.ts';
 import { maskOutput, withMaskedOutputs } from './mask-output.ts';
-import { type ReadArguments, readArguments } from './read-arguments.ts';
+import { adjustArguments, checkArguments, type ReadArguments } from './read-arguments.ts';
 import { runWithPage, withDrawing } from './result-page.ts';
 import { reportingFailures } from './save-run.ts';
 import type { AnyTool } from './tool-registry.ts';
@@ -72,10 +72,12 @@ export async function callTool(
     return { ok: false, failure: maskOutput(form === 'report' ? failure : spellFailure(failure)) };
   };
   try {
-    const read = readArguments(tool, given);
-    const { args, input } = read;
+    const checked = checkArguments(tool, given);
+    const { args } = checked;
     const providedArguments = Object.keys(defined(args ?? {}));
-    const made = withMaskedOutputs(makeContext(input, providedArguments.includes('time_limit_ms')));
+    const made = withMaskedOutputs(makeContext(checked.input, providedArguments.includes('time_limit_ms')));
+    const read = adjustArguments(tool, checked, made.budget);
+    const { input } = read;
     const runs = reportingFailures(made.runs, (failure) => {
       storeFailure = failure;
     });
@@ -92,7 +94,7 @@ export async function callTool(
     const reproduce = reproduceCommand(tool.name, args);
     const finish = async (run: () => ToolReport | Promise<ToolReport>): Promise<CallOutcome> => {
       const { draw, ...body }: ToolReport & { readonly draw?: Draw } = await run();
-      const complete = completeReport(tool, read, body, context, reproduce);
+      const complete = completeReport(tool, read, body, reproduce);
       const full = maskOutput(draw === undefined ? complete : withDrawing(complete, draw, input, context));
       // A drawing of the answer has none of the details that a brief result omits.
       const hasDetailsPage = context.showPage !== undefined && draw === undefined;
@@ -107,6 +109,10 @@ export async function callTool(
       job &&
       ((report) =>
         job.onPartialResult((status) => finish(() => addToAnswer(report(status.outcome), status)).catch(failed)));
+    if (read.decline !== undefined) {
+      const body = { ...tool.declinedFields?.(input), ...declined(read.decline) };
+      return await finish(() => body);
+    }
     const report = await runWithPage(tool, input, { ...context, offerPartialResult });
     return await finish(() => addToAnswer(report, job?.interruptionNotes()));
   } catch (error) {
@@ -115,18 +121,10 @@ export async function callTool(
 }
 
 /** Completes the tool's answer with what the input rules and the ignored arguments have to add. */
-function completeReport(
-  tool: AnyTool,
-  read: ReadArguments,
-  body: ToolReport,
-  context: ToolContext,
-  reproduce: string,
-): ToolReport {
-  const { answer, ...fields } = addToAnswer(
-    { ...body, answer: adjustedAnswer(body.answer, read) },
-    { ignored: unusedArguments(read.args, (isProvided) => tool.ignored?.(read.input, isProvided) ?? []) },
-  );
-  const verdict = context.isUndecided === true && body.verdict !== undefined && { verdict: 'unknown' };
+function completeReport(tool: AnyTool, read: ReadArguments, body: ToolReport, reproduce: string): ToolReport {
+  const { answer, ...fields } = read.decline === undefined ? withInputNotes(tool, read, body) : body;
+  const [reason] = read.undecided;
+  const verdict = reason && body.verdict !== undefined && { verdict: reason.isViolation ? 'violated' : 'unknown' };
   // A schema with `evidence` has all the common fields. Other tools return a list only if it has items.
   const hasLists = 'evidence' in tool.output.shape;
   const rendered = Object.entries(renderAnswer(answer)).filter(([, value]) => hasLists || value.length > 0);
@@ -135,6 +133,13 @@ function completeReport(
   const result = tool.output.parse({ ...fields, ...added, reproduce }) as ToolResult;
   assertEvidence(result);
   return { ...result, answer };
+}
+
+function withInputNotes(tool: AnyTool, read: ReadArguments, body: ToolReport): ToolReport {
+  return addToAnswer(
+    { ...body, answer: adjustedAnswer(body.answer, read) },
+    { ignored: unusedArguments(read.args, (isProvided) => tool.ignored?.(read.input, isProvided) ?? []) },
+  );
 }
 
 /** Omits a call whose arguments are nested more deeply than `next_calls` allows; the answer still names the reading. */

@@ -210,6 +210,8 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly translateArguments?: (args: Readonly<Record<string, unknown>>) => Record<string, unknown>;
   /** Adjustments that apply to the validated input before `run`. */
   readonly inputRules?: readonly InputRule<z.output<Input>>[];
+  /** The required result fields, for a request that an input rule declines. They describe no computation. */
+  readonly declinedFields?: (input: z.output<Input>) => Partial<z.input<Output>> & { readonly draw?: Draw };
   readonly run: (input: z.output<Input>, context: ToolContext) => Promise<ResultBody<Output>> | ResultBody<Output>;
   /** The arguments that have no effect for this input. The summary names any of them that the caller sent. */
   readonly ignored?: (input: z.output<Input>, isProvided: IsProvided) => readonly IgnoredArgument[];

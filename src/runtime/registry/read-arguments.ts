@@ -1,6 +1,7 @@
 /** Turns the arguments of a call into the input that its tool runs with: repair, masking, validation and input rules. */
 
-import { mergeAdditions } from '../../kernel/answer.ts';
+import { type Additions, mergeAdditions } from '../../kernel/answer.ts';
+import type { Budget } from '../../kernel/budget.ts';
 import { type AdjustedInput, applyInputRules } from '../../kernel/input-rules.ts';
 import { arg, text } from '../../kernel/text.ts';
 import { checkInput } from './check-input.ts';
@@ -19,19 +20,32 @@ export interface ReadArguments extends AdjustedInput<Fields> {
   readonly args: unknown;
 }
 
+interface CheckedArguments extends Pick<ReadArguments, 'args' | 'input'> {
+  readonly additions: Additions;
+}
+
 /** Fails with `input/…` if the arguments are not valid. */
 export function readArguments(tool: AnyTool, given: unknown): ReadArguments {
+  return adjustArguments(tool, checkArguments(tool, given));
+}
+
+export function checkArguments(tool: AnyTool, given: unknown): CheckedArguments {
   const isObject = typeof given === 'object' && given !== null && !Array.isArray(given);
   const repaired = repairArguments(tool, (isObject && tool.translateArguments?.(given as Fields)) || given);
   // A server under test needs its real credentials.
   const args = tool.startsPrograms ? repaired : maskSettings(repaired);
   const clamped = clampedValues(tool, (args ?? {}) as Fields);
-  const valid = checkInput(tool, clamped.length === 0 ? args : { ...(args as Fields), ...Object.fromEntries(clamped) });
-  const adjusted = applyInputRules(valid, tool.inputRules ?? []);
+  const input = checkInput(tool, clamped.length === 0 ? args : { ...(args as Fields), ...Object.fromEntries(clamped) });
   const conditions = clamped.map(
     ([name, value]) => text`${arg(name)} is outside the supported range, so the answer is for ${arg(name, value)}.`,
   );
-  return { ...adjusted, args, additions: mergeAdditions({ conditions }, adjusted.additions) };
+  return { args, input, additions: { conditions } };
+}
+
+/** Applies the input rules. They are a step of their own, because the checked input sets their time limit. */
+export function adjustArguments(tool: AnyTool, checked: CheckedArguments, budget?: Budget): ReadArguments {
+  const adjusted = applyInputRules(checked.input, tool.inputRules ?? [], budget);
+  return { ...adjusted, args: checked.args, additions: mergeAdditions(checked.additions, adjusted.additions) };
 }
 
 /** The nearest valid values of the tool's `clampedArguments`, whose limits the tool list does not show. */

@@ -65,6 +65,15 @@ export const basisFields = {
   exercised: z.record(z.string(), z.number()).describe('Counts of what the check exercised.'),
 };
 
+/** The verdict of a tool that designs or generates something, and so has none if it succeeds. */
+export function shortfallFields(violatedIf: string) {
+  return {
+    verdict: verdictSchema.optional().describe(`violated: ${violatedIf}; unknown: undecided; otherwise absent.`),
+    basis: basisFields.basis.optional(),
+    exercised: basisFields.exercised.optional(),
+  };
+}
+
 /** The first field of every result. */
 export const summaryField = z.string().describe('The result, conclusion first.');
 
