@@ -3,7 +3,7 @@ import type { SettingValues } from '../../src/engines/protocols/settings.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { availabilityOfGroups, statesOf } from './current-state.ts';
-import { keepsCopy, survivesEach } from './further-losses.ts';
+import { keepsCopy, survivesKind } from './further-losses.ts';
 import type { ProductModel, QuorumModel } from './quorum-model.ts';
 import { type DomainKind, domainsOf, requiredFailures, requiredKinds } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
@@ -66,11 +66,7 @@ function availabilityOutcome(system: QuorumSystem, product: ProductModel, reques
   if (!reads || !writes)
     return { clause: `${reads ? 'writes' : writes ? 'reads' : 'reads and writes'} can stop`, passes: false };
   if (!hasCopy) return { clause: 'some data can lack an up-to-date copy', passes: false };
-  const survived = new Map<DomainKind, boolean>();
-  const survives = (each: DomainKind): boolean =>
-    survived.getOrInsertComputed(each, () =>
-      survivesEach({ system, product }, states, domainsOf(each, system, request)),
-    );
+  const survives = (each: DomainKind): boolean => survivesKind(each, request, { system, product }) !== false;
   const kinds = requiredKinds(request);
   const [kind] = kinds;
   const failures = requiredFailures(request);

@@ -248,7 +248,6 @@ function duringChange(findings: QuorumFindings): string {
 function productChangeDraft(analysis: Analysis, change: ProductChange): Draft {
   const { findings, properties } = analysis;
   const { outcome, ...notes } = describeProductChange(change, findings.now);
-  if (change.reconfiguration === undefined) return { ...notes, outcome };
   // The sizes describe joint quorums, which neither a blocked change nor a sequence of single changes uses.
   const isPossible = properties.every(({ kind, holds }) => kind !== 'change' || holds);
   const facts = [isPossible || properties.some(({ kind }) => kind === 'failures') ? duringChange(findings) : undefined];

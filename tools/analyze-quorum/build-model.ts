@@ -202,7 +202,7 @@ function modelOfMembershipChange(
     ...faults,
     assumptions: [...faults.assumptions, ...witnessAssumptions(details)],
     membership: {
-      one_step_is_safe: product?.reconfiguration === undefined ? oneStepIsSafe : product.isOneStep,
+      one_step_is_safe: product?.isOneStep ?? oneStepIsSafe,
       ...(disjointMajorities === undefined
         ? {}
         : { disjoint_majorities: { old: [...disjointMajorities.old], new: [...disjointMajorities.new] } }),

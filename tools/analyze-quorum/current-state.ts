@@ -87,7 +87,7 @@ export function beforeOutage(states: readonly NodeState[]): NodeState[] {
 export function statesOf(system: QuorumSystem, request: QuorumRequest): NodeState[] {
   if (!hasOutage(request)) return system.nodes.map(() => 'up');
   const { down = [], behind = [], membership_change: change } = request;
-  const catchesUpFirst = productChangeOf(request)?.reconfiguration?.catchesUpFirst === true;
+  const catchesUpFirst = productChangeOf(request)?.reconfiguration.catchesUpFirst === true;
   // Without a learner phase, a new member raises the quorum size before it has caught up enough to acknowledge writes.
   const joining = change?.to.filter((id) => !catchesUpFirst && !change.from.includes(id)) ?? [];
   const isDown = nodesNamed(system, request, [...down, ...joining], 'down');

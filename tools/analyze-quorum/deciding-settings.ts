@@ -11,8 +11,10 @@ import { omittedDefaults, splitSettings, translateSettings } from '../../src/cat
 import { dataHolders } from '../../src/catalog/products/voting.ts';
 import type { LikelyValue } from '../../src/engines/audit/status/status-format.ts';
 import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { type Outcome, outcomeOf } from './alternatives.ts';
+import { withBudget } from './budgeted-model.ts';
 import { modelOf } from './build-model.ts';
 import { minimize } from './layout-changes.ts';
 import { isFeasible, settingsWithFactor } from './product-model.ts';
@@ -55,10 +57,10 @@ type Product = ProductFacet<'replication'>;
 type Evaluate = (choices: readonly Choice[]) => Outcome | undefined;
 
 /** Returns undefined if the result is the same for all likely values. */
-export function decidingSettings(request: QuorumRequest): DecidingSettings | undefined {
+export function decidingSettings(request: QuorumRequest, budget: Budget): DecidingSettings | undefined {
   const product = findProduct(request.system ?? '', 'replication');
   if (product === undefined || !(hasRequirement(request) || request.isTypical === false)) return undefined;
-  const built = attempt(() => modelOf(request));
+  const built = attempt(() => withBudget(modelOf(request), budget));
   const model = built.ok ? built.value.product : undefined;
   if (!built.ok || model === undefined) return undefined;
   // Without a requirement, only a default that does not suit the other settings decides the verdict.

@@ -94,10 +94,20 @@ export function keepsCopy(
     .every((condition) => !condition.effects.includes('loses_data') || marginOf(condition, lost) >= failures);
 }
 
+/** The verdict, the checks and the summary ask the same question, which costs one run of the rules per domain. */
+const survivalByRules = new WeakMap<object, Map<string, boolean>>();
+
 /** Returns undefined if no node is in a domain of that kind. */
 export function survivesKind(kind: DomainKind, request: QuorumRequest, model: Cluster): boolean | undefined {
   const domains = domainsOf(kind, model.system, request);
-  return domains.length === 0 ? undefined : survivesEach(model, statesOf(model.system, request), domains);
+  if (domains.length === 0) return undefined;
+  const states = statesOf(model.system, request);
+  const known = survivalByRules.get(model.product?.rulesWith ?? model.system) ?? new Map<string, boolean>();
+  survivalByRules.set(model.product?.rulesWith ?? model.system, known);
+  const key = JSON.stringify([states, domains]);
+  const survives = known.get(key) ?? survivesEach(model, states, domains);
+  known.set(key, survives);
+  return survives;
 }
 
 /** Takes down one domain at a time, in addition to the outage in `states`. */

@@ -12,6 +12,7 @@ import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import { listSettings } from '../audit-cluster/wording.ts';
 import { decidingDefaults } from './alternatives.ts';
 import { isCustomized } from './brief-report.ts';
+import { withBudget } from './budgeted-model.ts';
 import { modelOf } from './build-model.ts';
 import { currentState, membershipNow, remainingSystem, restartOf } from './current-state.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
@@ -74,7 +75,7 @@ function analyzeModel(
   const searched = request.search
     ? modelOfSearch(withRolesApplied(request), budget, searchProgress(progress))
     : undefined;
-  const model = searched?.model ?? modelOf(request);
+  const model = searched?.model ?? withBudget(modelOf(request), budget);
   // A search may use up the budget, but the system that it finds is small enough to analyze with a fixed allowance.
   const analysisBudget = searched === undefined ? budget : stepBudget(STEPS_AFTER_SEARCH);
   progress(60, 100, 'quorums');
@@ -113,7 +114,7 @@ function analyzeModel(
 function holds(changed: QuorumRequest, rules: readonly InputRule<QuorumRequest>[], budget: Budget): boolean {
   const result = attempt(() => {
     const request = { ...changed, node_availability: undefined, list_limit: 1 };
-    const { input, undecided } = applyInputRules<QuorumRequest>(request, rules);
+    const { input, undecided } = applyInputRules<QuorumRequest>(request, rules, budget);
     return (
       undecided.length === 0 && handleAnalyzeQuorum(input, budget, () => {}, { isBrief: true }).verdict === 'holds'
     );

@@ -5,6 +5,7 @@ import { findProduct, resolveProduct } from '../../src/catalog/products/catalog.
 import { findRole, roleNames } from '../../src/catalog/products/roles.ts';
 import { isModeled, omitSettings, podCountNames, translateSettings } from '../../src/catalog/products/settings.ts';
 import { moveVersionToName } from '../../src/catalog/products/settings-version.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { isMisspelling } from '../../src/kernel/closest-name.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
@@ -16,6 +17,7 @@ import { flagRemovedComponent, requireRelease, requireSize } from './missing-fac
 import { recordSettingsOrigin, requireDecidingSettings } from './missing-settings.ts';
 import { isWitness } from './node-roles.ts';
 import { nodesOfRequest } from './nodes.ts';
+import { declineUnmodeledChange } from './product-change.ts';
 import { DEFAULT_NODE_COUNT } from './product-model.ts';
 import { assumedRedisLayout, isOutsideModel, normalizeProduct } from './product-rules.ts';
 import { commonVerdict, NAME_RULES } from './readings.ts';
@@ -38,12 +40,14 @@ const MODEL_RULES: readonly InputRule<QuorumRequest>[] = [
   omitUnusedSettings,
   assumeRedisMasters,
   omitRedundantArguments,
-  replaceUnknownRoles,
-  replaceUnsupportedWitnesses,
+  declineUnknownRoles,
+  declineUnsupportedWitnesses,
+  declineUnmodeledChange,
   assumeCassandraRacks,
   assumeExternalDcs,
   flagSingleServiceNode,
   spreadOverZones,
+  listControllers,
   readReplicas,
   ...NAME_RULES,
   requireRelease,
@@ -55,7 +59,8 @@ export const QUORUM_INPUT_RULES: readonly InputRule<QuorumRequest>[] = [
   moveVersion,
   replaceUnmodeledProduct,
   ...MODEL_RULES.map(
-    (rule) => (request: QuorumRequest) => (isOutsideModel(request.system) ? undefined : rule(request)),
+    (rule) => (request: QuorumRequest, budget: Budget) =>
+      isOutsideModel(request.system) ? undefined : rule(request, budget),
   ),
 ];
 
@@ -82,6 +87,12 @@ function replaceUnmodeledProduct(request: QuorumRequest): Adjusted {
     request.durability !== undefined ||
     (nodes ?? sites ?? count ?? factor ?? request.failure_tolerance ?? request.membership_change) !== undefined;
   const names = Object.keys(settings);
+  if (names.length > 0)
+    return {
+      change: {},
+      remedy: text`For the other arguments alone, repeat the call without ${arg('settings')}.`,
+      undecided: { reason: `There is no verdict, because the model lacks ${listSettings(names)}.` },
+    };
   const subject = isSelfContained
     ? `${system} is not modeled: the answer is for the other arguments alone.`
     : `${system} is analyzed as a majority quorum.`;
@@ -93,18 +104,11 @@ function replaceUnmodeledProduct(request: QuorumRequest): Adjusted {
       ...(isSized ? {} : { node_count: DEFAULT_NODE_COUNT }),
     },
     conditions: [subject],
-    undecided:
-      names.length === 0
-        ? undefined
-        : {
-            reason: `There is no verdict, because the model lacks ${listSettings(names)}.`,
-            assumption: `${names.length === 1 ? 'that setting changes' : 'those settings change'} nothing`,
-          },
   };
 }
 
 /** In a Helm chart or an operator's manifest, `replicas` counts the pods, and not the copies of the data. */
-function readReplicas(request: QuorumRequest): Adjusted {
+function readReplicas(request: QuorumRequest, budget: Budget): Adjusted {
   const { settings = {} } = request;
   const product = productOf(request);
   const [name] = product === undefined ? [] : podCountNames(product, settings);
@@ -114,8 +118,10 @@ function readReplicas(request: QuorumRequest): Adjusted {
   const size = nodesOfRequest(request) === undefined ? { node_count: Number(settings[name]) } : {};
   const asPods = { settings: others, ...size };
   const reading = `${name} means ${formatList(Object.keys(asCopies))}, and not the number of pods`;
-  const first = commonVerdict(request, [{}]);
-  const second = decidingSettings({ ...request, ...asPods }) ? 'unknown' : commonVerdict(request, [asPods]);
+  const first = commonVerdict(request, [{}], budget);
+  const second = decidingSettings({ ...request, ...asPods }, budget)
+    ? 'unknown'
+    : commonVerdict(request, [asPods], budget);
   if (second === undefined || first === second || ![first, second].includes('holds'))
     return { change: {}, conditions: [`Assumed: ${reading}.`] };
   return {
@@ -130,7 +136,7 @@ function readReplicas(request: QuorumRequest): Adjusted {
 }
 
 /** Lists the members of a replica set that is called `PSA`, or whose settings count its arbiters. */
-function listArbiters(request: QuorumRequest): Adjusted {
+function listArbiters(request: QuorumRequest, budget: Budget): Adjusted {
   const { system = '', nodes, sites, node_count: count = DEFAULT_NODE_COUNT } = request;
   const { arbiters, arbiter, ...settings } = request.settings ?? {};
   const hasArbiter = Number(arbiters ?? arbiter ?? /\bpsa\b/i.test(system)) === 1;
@@ -151,7 +157,7 @@ function listArbiters(request: QuorumRequest): Adjusted {
   // An arbiter is added to make the number of votes odd, so a larger even count may or may not include it.
   const total = count % 2 === 0 ? count + 1 : Math.max(count, DEFAULT_NODE_COUNT);
   const hasTwoReadings = count > 2 && total > count;
-  const isUndecided = hasTwoReadings && commonVerdict(request, [count, total].map(replicaSet)) === undefined;
+  const isUndecided = hasTwoReadings && commonVerdict(request, [count, total].map(replicaSet), budget) === undefined;
   const change = replicaSet(total);
   const layout = `${total} members, of which n1 is the primary and n${total} the arbiter`;
   if (!isUndecided) return { change, conditions: [`Assumed: ${layout}.`] };
@@ -165,11 +171,24 @@ function listArbiters(request: QuorumRequest): Adjusted {
   };
 }
 
+/** `kraft` and `kafka controllers` name the controller quorum, unless the request describes brokers or topics. */
+function listControllers(request: QuorumRequest): Adjusted {
+  const { system = '', settings = {}, replication_factor: factor, failure_tolerance: failures = 1 } = request;
+  const isNamed = /^kraft\b|controller/i.test(system) && findProduct(system, 'elections')?.id === 'kafka-kraft';
+  const hasTopics = factor !== undefined || Object.keys(settings).some((name) => !name.startsWith('controller.'));
+  if (!isNamed || hasTopics || request.nodes?.some(({ role }) => role !== undefined)) return undefined;
+  const nodes = nodesOfRequest(request) ?? nodesOfRequest({ ...request, node_count: 2 * Math.max(1, failures) + 1 });
+  return {
+    change: { nodes: nodes?.map((node) => ({ ...node, role: 'controller' })), node_count: undefined, sites: undefined },
+    conditions: [text`Assumed: the nodes are KRaft controllers. For brokers, pass ${arg('system', 'kafka')}.`],
+  };
+}
+
 /** Cassandra's cloud snitches make an availability zone, such as `us-east-1a`, a rack. */
 const RACK_NAME = /^(?:rack|az|zone)|^[a-z]+-[a-z-]+\d-?[a-f]$/i;
 
 /** Sites are racks if their names say so. If no site could hold all the replicas, they may be racks or data centers. */
-function assumeCassandraRacks(request: QuorumRequest): Adjusted {
+function assumeCassandraRacks(request: QuorumRequest, budget: Budget): Adjusted {
   const product = productOf(request);
   if (product?.id !== 'cassandra') return undefined;
   const { settings = {} } = request;
@@ -185,7 +204,7 @@ function assumeCassandraRacks(request: QuorumRequest): Adjusted {
   const isUndecided =
     sites.every(([name]) => /^(?:dc|datacenter)/i.test(name)) &&
     [given.read, given.write].some((level) => level?.startsWith('LOCAL_')) &&
-    commonVerdict(request, readings) === undefined;
+    commonVerdict(request, readings, budget) === undefined;
   const change = { ...readings[0] };
   const assumption = 'the sites are racks of one data center';
   const asDataCenters = arg('settings.sites', 'datacenters');
@@ -252,7 +271,7 @@ function assumeRedisMasters(request: QuorumRequest): Adjusted {
 }
 
 /** Two nodes cannot hold a fault-tolerant DCS, so its location decides every outage. */
-function assumeExternalDcs(request: QuorumRequest): Adjusted {
+function assumeExternalDcs(request: QuorumRequest, budget: Budget): Adjusted {
   const { settings = {}, nodes } = request;
   const product = productOf(request);
   if (product?.id !== 'patroni' || nodesOfRequest(request)?.length !== 2) return undefined;
@@ -261,7 +280,7 @@ function assumeExternalDcs(request: QuorumRequest): Adjusted {
   if (traits.some((each) => each?.runsService === true || each?.holdsData === false)) return undefined;
   const readings = ['external', 'colocated'].map((dcs) => ({ settings: { ...settings, dcs } }));
   const change = { ...readings[0] };
-  if (commonVerdict(request, readings) === 'violated')
+  if (commonVerdict(request, readings, budget) === 'violated')
     return {
       change,
       conditions: ['Assumed: the DCS runs elsewhere. The verdict is the same if it runs on these two nodes.'],
@@ -277,7 +296,7 @@ function assumeExternalDcs(request: QuorumRequest): Adjusted {
 }
 
 /** One `etcd` or `sentinel` node may be the whole failover service, or its tiebreaker. */
-function flagSingleServiceNode(request: QuorumRequest): Adjusted {
+function flagSingleServiceNode(request: QuorumRequest, budget: Budget): Adjusted {
   const product = productOf(request);
   if (product?.id !== 'patroni' && product?.id !== 'redis-sentinel') return undefined;
   const nodes = (request.nodes ?? []).map((node) => ({ ...node, traits: findRole(node.role ?? '', product) }));
@@ -285,7 +304,7 @@ function flagSingleServiceNode(request: QuorumRequest): Adjusted {
   if (only === undefined || others.length > 0 || isWitness(only) || only.traits?.runsService === true) return undefined;
   if (Number(translateSettings(product, request.settings ?? {}).sentinels) > 0) return undefined;
   const alone = request.nodes?.map((node) => (node.id === only.id ? node : { ...node, votes: 0 }));
-  if (commonVerdict(request, [{}, { nodes: alone }]) === 'violated')
+  if (commonVerdict(request, [{}, { nodes: alone }], budget) === 'violated')
     return {
       change: {},
       conditions: [`The verdict is the same if ${only.id} is the only ${only.role}.`],
@@ -324,7 +343,7 @@ function omitRedundantArguments(request: QuorumRequest): Adjusted {
 }
 
 /** If the count is no multiple of the zones, any of them may have an extra node. */
-function spreadOverZones(request: QuorumRequest): Adjusted {
+function spreadOverZones(request: QuorumRequest, budget: Budget): Adjusted {
   const { zones, nodes, sites, node_count: count } = request;
   if (zones === undefined || count === undefined || (nodes ?? sites) !== undefined) return undefined;
   const innermost = zones.filter(({ id }) => zones.every(({ within }) => within !== id));
@@ -338,7 +357,7 @@ function spreadOverZones(request: QuorumRequest): Adjusted {
   const isUndecided =
     !areAlike &&
     count % innermost.length > 0 &&
-    commonVerdict(request, [...innermost.keys()].map(startingAt)) === undefined;
+    commonVerdict(request, [...innermost.keys()].map(startingAt), budget) === undefined;
   const assumption = 'the nodes are spread over the zones in turn';
   if (!isUndecided) return { change: startingAt(0), conditions: [`Assumed: ${assumption}.`] };
   return {
@@ -348,7 +367,7 @@ function spreadOverZones(request: QuorumRequest): Adjusted {
   };
 }
 
-function replaceUnknownRoles(request: QuorumRequest): Adjusted {
+function declineUnknownRoles(request: QuorumRequest): Adjusted {
   const { nodes = [] } = request;
   const product = productOf(request) ?? {};
   const isUnknown = ({ role }: (typeof nodes)[number]): boolean =>
@@ -356,27 +375,25 @@ function replaceUnknownRoles(request: QuorumRequest): Adjusted {
   const roles = [...new Set(nodes.filter(isUnknown).map(({ role }) => `"${role}"`))];
   if (roles.length === 0) return undefined;
   return {
-    change: { nodes: nodes.map((node) => (isUnknown(node) ? { ...node, role: undefined } : node)) },
+    change: {},
     remedy:
       'Omit such nodes if they are not members, and use the role witness for a voter without data or learner for a member without a vote.',
     undecided: {
       reason: `The role ${listNames(roles, 'or')} is not modeled, so there is no verdict.`,
-      assumption: `such nodes (${listNames(nodes.filter(isUnknown).map(({ id }) => id))}) vote and hold data`,
     },
   };
 }
 
-function replaceUnsupportedWitnesses(request: QuorumRequest): Adjusted {
+function declineUnsupportedWitnesses(request: QuorumRequest): Adjusted {
   const { nodes = [] } = request;
   const product = productOf(request);
   const names = nodes.filter(isWitness).map(({ id }) => id);
   if (product === undefined || product.witness !== undefined || names.length === 0) return undefined;
-  const plain = { witness: undefined, arbiterOnly: undefined, role: undefined };
   return {
-    change: { nodes: nodes.map((node) => (isWitness(node) ? { ...node, ...plain } : node)) },
+    change: {},
+    remedy: `If ${listNames(names)} ${names.length === 1 ? 'holds' : 'hold'} data too, repeat the call without that role.`,
     undecided: {
       reason: `The model of ${product.title} has no witnesses (voters without data), so there is no verdict.`,
-      assumption: `${listNames(names)} ${names.length === 1 ? 'is a full member' : 'are full members'} with data`,
     },
   };
 }

@@ -4,6 +4,7 @@ import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { productSlug } from '../../src/catalog/products/product-slug.ts';
 import { absentSettings, isBefore, undecidedRemoval, withoutAbsent } from '../../src/catalog/products/releases.ts';
 import { translateSettings } from '../../src/catalog/products/settings.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { arg, text } from '../../src/kernel/text.ts';
@@ -16,15 +17,15 @@ import type { QuorumRequest } from './schema.ts';
 type Adjusted = Adjustment<QuorumRequest> | undefined;
 
 /** A setting that a later release removed may be left over from before an upgrade. */
-export function requireRelease(request: QuorumRequest): Adjusted {
+export function requireRelease(request: QuorumRequest, budget: Budget): Adjusted {
   const { system = '', settings = {} } = request;
   const product = findProduct(system, 'replication');
   const removal = product && undecidedRemoval(product, settings);
   if (product === undefined || removal === undefined || !hasRequirement(request)) return undefined;
   const { release } = removal;
   const absent = absentSettings({ ...product, release }, settings);
-  const later = verdictWith(request, { settings: withoutAbsent(product, settings, absent) });
-  if (later === 'holds' || verdictWith(request, {}) !== 'holds') return undefined;
+  const later = verdictWith(request, { settings: withoutAbsent(product, settings, absent) }, budget);
+  if (later === 'holds' || verdictWith(request, {}, budget) !== 'holds') return undefined;
   const names = formatList(absent.map(({ name }) => name));
   const earlier = product.versions.filter((each) => isBefore(each, release)).slice(-1);
   return {
@@ -57,13 +58,12 @@ export function flagRemovedComponent({ system = '', nodes = [] }: QuorumRequest)
     details: [`The changes of release ${removal.release} are described at ${removal.source}.`],
     undecided: {
       reason: `${product.title} ${removal.release} cannot use ${removal.removesComponent}, so there is no verdict.`,
-      assumption: 'its successor runs on the same nodes',
     },
   };
 }
 
 /** With `failure_tolerance` or a replication factor instead of a size, the caller asks for the smallest cluster. */
-export function requireSize(request: QuorumRequest): Adjusted {
+export function requireSize(request: QuorumRequest, budget: Budget): Adjusted {
   const { system, failure_tolerance: failures, replication_factor: factor, membership_change: change } = request;
   const isSized = (failures ?? factor ?? change ?? nodesOfRequest(request)) !== undefined;
   const product = findProduct(system ?? '', 'replication');
@@ -72,7 +72,10 @@ export function requireSize(request: QuorumRequest): Adjusted {
   if (Object.keys(translateSettings(product, { replication_factor: 1 })).some((name) => name in given))
     return undefined;
   const smaller = DEFAULT_NODE_COUNT - 1;
-  if (verdictWith(request, {}) !== 'holds' || verdictWith(request, { node_count: smaller }) !== 'violated')
+  if (
+    verdictWith(request, {}, budget) !== 'holds' ||
+    verdictWith(request, { node_count: smaller }, budget) !== 'violated'
+  )
     return undefined;
   return {
     change: {},

@@ -3,6 +3,7 @@
 import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { hasOlderDefaults } from '../../src/catalog/products/settings-version.ts';
 import { present } from '../../src/kernel/answer.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
@@ -28,14 +29,14 @@ export function recordSettingsOrigin(request: QuorumRequest): Adjustment<QuorumR
 }
 
 /** Gives the verdict for each likely value, and a call with that value. */
-export function requireDecidingSettings(request: QuorumRequest): Adjustment<QuorumRequest> | undefined {
+export function requireDecidingSettings(request: QuorumRequest, budget: Budget): Adjustment<QuorumRequest> | undefined {
   // The handler computes nothing for a setting that the model lacks.
   if (unmodeledSettings(request, topicsOf(request)).decisive.length > 0) return undefined;
-  const deciding = decidingSettings(request);
+  const deciding = decidingSettings(request, budget);
   if (deciding === undefined) return undefined;
   const { passing, failing, assumed } = deciding;
   const verdictOf = (choices: readonly Choice[]) =>
-    verdictWith(request, { settings: { ...request.settings, ...settingsOfChoices(choices) } });
+    verdictWith(request, { settings: { ...request.settings, ...settingsOfChoices(choices) } }, budget);
   // A weakness such as split brain violates the request with every value.
   if (verdictOf(changesIn(passing.choices)) === 'violated') return undefined;
   const cases = [passing, ...failing].map((each) => ({ ...each, all: [...passing.choices, ...each.choices] }));

@@ -6,6 +6,7 @@ import { readProductSettings, splitSettings } from '../../src/catalog/products/s
 import { majorityOf } from '../../src/catalog/products/voting.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';
+import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { call, text } from '../../src/kernel/text.ts';
 import { listNames } from '../audit-cluster/wording.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
@@ -17,8 +18,7 @@ export interface ProductChange {
   readonly added: readonly string[];
   readonly removed: readonly string[];
   readonly votersMax: number;
-  /** Undefined if the product's rules are not modeled, which rules out a verdict. */
-  readonly reconfiguration: Reconfiguration | undefined;
+  readonly reconfiguration: Reconfiguration;
   readonly isOneStep: boolean;
   /** The flag that a reconfiguration needs, if it is off. */
   readonly missingFlag: string | undefined;
@@ -26,22 +26,36 @@ export interface ProductChange {
 
 const LISTED_STEPS_MAX = 10;
 
-/** Returns undefined unless the request has both a product and a membership change. */
+/** Plain majorities are no substitute: a change that they allow can destroy a cluster with other rules. */
+export function declineUnmodeledChange({
+  system = '',
+  membership_change: change,
+}: QuorumRequest): Adjustment<QuorumRequest> | undefined {
+  const product = findProduct(system, 'replication');
+  if (change === undefined || product === undefined || product.reconfiguration !== undefined) return undefined;
+  return {
+    change: {},
+    remedy: `Follow the manual of ${system} for adding and removing members.`,
+    undecided: { reason: `A membership change of ${system} is not modeled, so there is no verdict.` },
+  };
+}
+
+/** Returns undefined unless the request has a membership change of a product whose rules for it are modeled. */
 export function productChangeOf({
   system,
   settings = {},
   membership_change: change,
 }: QuorumRequest): ProductChange | undefined {
   const product = system === undefined ? undefined : findProduct(system, 'replication');
-  if (product === undefined || change === undefined) return undefined;
+  if (product?.reconfiguration === undefined || change === undefined) return undefined;
   const { title, reconfiguration, votersMax = Number.POSITIVE_INFINITY } = product;
   const { from, to } = change;
   const added = to.filter((member) => !from.includes(member));
   const removed = from.filter((member) => !to.includes(member));
-  const flag = reconfiguration?.enabledBy;
+  const flag = reconfiguration.enabledBy;
   const isEnabled =
     flag === undefined || readProductSettings(product, splitSettings(product, settings).modeled)[flag] === true;
-  const isOneStep = isEnabled && (added.length + removed.length <= 1 || reconfiguration?.changesSeveral === true);
+  const isOneStep = isEnabled && (added.length + removed.length <= 1 || reconfiguration.changesSeveral === true);
   return {
     title,
     from,
@@ -86,7 +100,7 @@ export function obstacleOf(change: ProductChange, now: QuorumReport['now']): Ans
         'Enable it. Otherwise, each server must restart with the new member list, and changing several members that way can lose data.',
     };
   const staying = from.filter((id) => to.includes(id) && now?.down.includes(id) === true);
-  if (reconfiguration?.addsOnlyIfHealthy !== true || added.length === 0 || staying.length === 0) return undefined;
+  if (reconfiguration.addsOnlyIfHealthy !== true || added.length === 0 || staying.length === 0) return undefined;
   const { relaxedIn } = reconfiguration;
   const remaining = from.filter((id) => to.includes(id) || !unavailable.includes(id));
   const keepsQuorum = remaining.length - among(remaining).length >= majorityOf(remaining.length + 1);
@@ -100,11 +114,6 @@ export function obstacleOf(change: ProductChange, now: QuorumReport['now']): Ans
 /** The outcome is a clause. */
 export function describeProductChange(change: ProductChange, now: QuorumReport['now']): Answer {
   const { title, to, reconfiguration, isOneStep } = change;
-  if (reconfiguration === undefined)
-    return {
-      outcome: `A membership change of ${title} is not modeled, so there is no verdict`,
-      conditions: [`The figures are for plain majorities of the members, and may not apply to ${title}.`],
-    };
   const obstacle = obstacleOf(change, now);
   if (obstacle !== undefined) return obstacle;
   const missing = to.filter((id) => change.from.includes(id) && unavailableIn(now).includes(id));

@@ -4,7 +4,7 @@ import { findProduct, productById, replicationPremises } from '../../src/catalog
 import type { DecisiveSetting } from '../../src/catalog/products/decisive-settings.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
-import { unknown, type Verdict, violated, type WithVerdict } from '../../src/kernel/verdict.ts';
+import { declined, type Verdict, violated, type WithVerdict } from '../../src/kernel/verdict.ts';
 import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import { modelOf } from './build-model.ts';
 import { nodesOfRequest } from './nodes.ts';
@@ -17,17 +17,13 @@ import { describeDecisive, suggestSpelling, unmodeledSettings } from './unmodele
 
 type Report = WithVerdict<Omit<AnyQuorumReport, 'reproduce'>> & { readonly draw: Draw };
 
-const NOT_COMPUTED = { basis: 'proof', exercised: { nodes: 0 } } as const;
-
 /** States no outcome, because a majority is the wrong rule for many products. Returns undefined for other requests. */
 export function unmodeledReport(request: QuorumRequest): Report | undefined {
-  const { system, replication_factor: factor } = request;
+  const { system } = request;
   if (system === undefined || !isOutsideModel(system)) return undefined;
-  const nodes = nodesOfRequest(request)?.length ?? factor ?? DEFAULT_NODE_COUNT;
   const base = baseOfVariant(system);
   const generic = text`For a majority, repeat the call without ${arg('system')} and ${arg('settings')}. Otherwise, add the rule as ${arg('reads')} and ${arg('writes')}, e.g. "n1 + n2" for either node or "n1 * n2" for both.`;
-  const verdict = unknown({
-    ...NOT_COMPUTED,
+  const verdict = declined({
     outcome: `${system} is not modeled, so there is no verdict, and nothing was computed for it.`,
     remedy:
       base === undefined
@@ -38,7 +34,7 @@ export function unmodeledReport(request: QuorumRequest): Report | undefined {
     ],
     nextSteps: base && [generic],
   });
-  return emptyReport(verdict, nodes, 'not modeled');
+  return { ...verdict, ...fieldsWithoutQuorums(request) };
 }
 
 /** States no outcome, not even a conditional one, because the unmodeled setting may reverse it. */
@@ -51,14 +47,12 @@ export function unmodeledSettingsReport(request: QuorumRequest): Report | undefi
   // The handler reports invalid input.
   if (!model.ok && model.failure.code !== 'quorum/infeasible') return undefined;
   const modeled = product.settings.map(({ name }) => name);
-  const verdict = unknown({
-    ...NOT_COMPUTED,
+  const verdict = declined({
     outcome: `${describeDecisive(decisive)}, so there is no verdict, and nothing was computed.`,
     remedy: suggestSpelling(decisive) ?? remedyFor(decisive, product.id),
     facts: modeled.length === 0 ? [] : [`The modeled settings are: ${modeled.join(', ')}.`],
   });
-  const nodes = nodesOfRequest(request)?.length ?? DEFAULT_NODE_COUNT;
-  return emptyReport(verdict, nodes, 'not modeled');
+  return { ...verdict, ...fieldsWithoutQuorums(request) };
 }
 
 function remedyFor(decisive: readonly DecisiveSetting[], productId: string): Text {
@@ -79,21 +73,24 @@ export function unavailableReport(request: QuorumRequest): Report | undefined {
   const isDefault = Object.keys(request.settings ?? {}).length === 0 && request.replication_factor === undefined;
   const outcome = `For ${request.system}${isDefault ? ' with the default settings' : ''}, ${message}. Replication: ${formula}.`;
   return {
-    ...emptyReport(violated({ outcome, remedy: nextStep, basis: 'proof', exercised: { nodes } }), nodes, formula),
+    ...violated({ outcome, remedy: nextStep, basis: 'proof', exercised: { nodes } }),
+    ...fieldsWithoutQuorums(request),
+    node_count: nodes,
+    formula,
+    draw: drawCluster(() => 'requests fail even with every node up'),
     checks: { available_now: false },
     failure_tolerance: 0,
     premises: replicationPremises(request.system),
   };
 }
 
-function emptyReport(verdict: Verdict, nodes: number, formula: string): Report {
+export function fieldsWithoutQuorums(request: QuorumRequest): Omit<Report, keyof Verdict> {
   return {
-    ...verdict,
     checks: {},
-    node_count: nodes,
-    formula,
+    node_count: nodesOfRequest(request)?.length ?? request.replication_factor ?? DEFAULT_NODE_COUNT,
+    formula: 'not modeled',
     evidence: [],
     references: [],
-    draw: drawCluster(() => 'requests fail even with every node up'),
+    draw: drawCluster(() => 'nothing was computed'),
   };
 }

@@ -2,6 +2,7 @@ import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefQuorumReport } from './brief-report.ts';
 import { handleAnalyzeQuorum } from './handler.ts';
 import { QUORUM_INPUT_RULES } from './input-rules.ts';
+import { fieldsWithoutQuorums } from './reports-without-quorums.ts';
 import { quorumReportSchema, quorumRequestSchema } from './schema.ts';
 
 export const analyzeQuorum = defineTool({
@@ -62,6 +63,7 @@ export const analyzeQuorum = defineTool({
     },
   ],
   inputRules: QUORUM_INPUT_RULES,
+  declinedFields: fieldsWithoutQuorums,
   run: (request, { budget, progress, isUndecided, isBrief }) =>
     handleAnalyzeQuorum(request, budget, progress, { isUndecided, isBrief, rules: QUORUM_INPUT_RULES }),
   brief: briefQuorumReport,

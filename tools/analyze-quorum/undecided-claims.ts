@@ -1,5 +1,6 @@
 /** Tells the review of a design whether a claim about a product rests on a value that the problem omits. */
 
+import { stepBudget } from '../../src/kernel/budget.ts';
 import { spellText } from '../../src/kernel/text.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import { deploymentRequest } from './deployment.ts';
@@ -14,6 +15,7 @@ export function describeUndecided(
 ): string | undefined {
   const given = { ...deploymentRequest(problem), ...requirement };
   const request = { ...given, ...recordSettingsOrigin(given).change };
-  const reason = (requireRelease(request) ?? requireDecidingSettings(request))?.undecided?.reason;
+  const budget = stepBudget(Infinity);
+  const reason = (requireRelease(request, budget) ?? requireDecidingSettings(request, budget))?.undecided?.reason;
   return reason && spellText(reason);
 }

@@ -56,3 +56,7 @@ export function suggestSpelling(decisive: readonly DecisiveSetting[]): string | 
     variant && `If ${variant.name} means ${variant.resembles}, repeat the call with that name. Otherwise, omit it.`
   );
 }
+
+export function suggestOmission(decisive: readonly DecisiveSetting[]): string {
+  return `For the default behavior, repeat the call without ${decisive.length === 1 ? 'it' : 'them'}.`;
+}

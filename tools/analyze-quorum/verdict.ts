@@ -34,8 +34,6 @@ export function verdictOf(request: QuorumRequest, findings: QuorumFindings): Ver
   const isViolated = properties.some(({ holds }) => holds === false);
   const answerAs = (status: Verdict['verdict']): Answer => answerOf({ request, findings, properties, status });
   const change = productChangeOf(request);
-  if (change !== undefined && change.reconfiguration === undefined)
-    return unknown({ ...coverage, ...answerAs('unknown') });
   const conditions = unmet.map(({ missing }) => text`${missing}.`);
   if (isViolated) return addToAnswer(violated({ ...coverage, ...answerAs('violated') }), { conditions });
   const asksAboutOutage =
@@ -69,11 +67,10 @@ function withoutVerdict(provisional: Answer, outcome: Text, remedy: Text, condit
   return { ...notes, outcome };
 }
 
-function requireCopies(request: QuorumRequest, { keepsWrites }: QuorumFindings): Requirement[] {
+function requireCopies(request: QuorumRequest, { keepsWrites, model }: QuorumFindings): Requirement[] {
   const missing = text`${arg('no_write_loss')} cannot be confirmed, because the model of ${request.system ?? 'this system'} with these settings does not say how many copies an acknowledged write has`;
-  return request.no_write_loss
-    ? [{ isMet: keepsWrites !== undefined, missing, remedy: 'look up that number in the manual' }]
-    : [];
+  const copies = { isMet: keepsWrites !== undefined, missing, remedy: 'look up that number in the manual' };
+  return request.no_write_loss ? present([copies, model.product?.rules.flushesWrites]) : [];
 }
 
 function requireDecided(properties: readonly Property[]): Requirement {

@@ -73,6 +73,8 @@ export interface ProductRules {
   readonly guaranteedCopies?: Condition | undefined;
   /** A clause about the failover, without which a write is lost although a copy of it survives. */
   readonly keepsWritesIf?: string | undefined;
+  /** For a product that can acknowledge a write before it is on disk. Only `no_write_loss` requires this. */
+  readonly flushesWrites?: Requirement;
   /** A sentence that explains a loss of writes that the settings seem to rule out. */
   readonly losesWritesBecause?: string | undefined;
   /** Leaders that must restart after all other nodes, because restarts move the roles that the groups rely on. */

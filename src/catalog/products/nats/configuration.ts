@@ -9,7 +9,7 @@ export const configuration: Configuration = {
       sealed: OFF,
     },
     roles: { 'jetstream.enable jetstream.enabled': ON, jetstream: /^(?!false|off|no|disable)/i },
-    durability: { storage: /^file$/i, 'sync sync_interval': /^always$/i, persist_mode: /^default$/i, no_ack: OFF },
+    durability: { storage: /^file$/i, persist_mode: /^default$/i, no_ack: OFF },
     reads: { mirror_direct: OFF },
   },
 };

@@ -26,18 +26,35 @@ export const replication: Replication = {
       form: 'a tag prefix such as "az:", or "none"',
       description: 'keeps the replicas of a stream in different zones',
     },
+    {
+      name: 'sync_interval',
+      kind: 'text',
+      default: '2m',
+      form: 'a duration such as "2m", or "always"',
+      description: 'is the time between two flushes to disk',
+    },
   ],
-  spellings: { replication_factor: sameAs('num_replicas'), replicas: sameAs('num_replicas') },
+  spellings: {
+    replication_factor: sameAs('num_replicas'),
+    replicas: sameAs('num_replicas'),
+    sync: sameAs('sync_interval'),
+  },
   impliedByName: { stream: {}, streams: {} },
   assumedDefaults: [{ name: 'num_replicas', values: () => [byDefault(1), usually(3)] }],
   alternatives: [{ settings: { num_replicas: 3 } }, { settings: { unique_tag: 'az:' }, isPlacement: true }],
+  recommended: { num_replicas: 3, sync_interval: 'always' },
   unmodeledEffects: ['allow_direct'],
-  rules: (members, { num_replicas: replicas, unique_tag: tag }) => {
+  rules: (members, { num_replicas: replicas, unique_tag: tag, sync_interval: interval }) => {
     const rules = multiRaftRules({ kind: 'stream', members, replicas: Number(replicas), isZoneAware: tag !== 'none' });
     return {
       ...rules,
       groups: [...rules.groups, majorityGroup('JetStream', 'meta group', members)],
       requires: [requireNodesFor(Number(replicas), members.length, 'stream')],
+      flushesWrites: {
+        isMet: String(interval).toLowerCase() === 'always',
+        missing: `With sync_interval=${interval}, a server acknowledges before it flushes, and one OS crash can lose acknowledged writes`,
+        remedy: 'set sync_interval=always',
+      },
       outageNote: metaGroupOutage(voters(members)),
       remarks: [...metaGroupPlacement(voters(members)), ...(rules.remarks ?? [])],
       assumes: ['The answer is about JetStream. Core NATS needs no quorum.'],
@@ -52,6 +69,10 @@ export const replication: Replication = {
     fact(
       'https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering',
       'Each stream is a Raft group, and all JetStream servers form the meta group. Each group needs a majority.',
+    ),
+    fact(
+      'https://github.com/nats-io/nats-server/issues/7567',
+      'With the default sync_interval, a server that restarts after an OS crash lacks writes that it acknowledged, and the stream can lose them.',
     ),
   ],
 };
