@@ -5,6 +5,8 @@
 
 import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
 import { mainCaveatOf } from '../../src/catalog/products/catalog.ts';
+import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
+import { isEndless } from '../../src/engines/simulator/outages/stalls.ts';
 import { DEFAULT_NETWORK } from '../../src/engines/simulator/request.ts';
 import { type Additions, type Answer, mergeAdditions, minor } from '../../src/kernel/answer.ts';
 import { attempt } from '../../src/kernel/failure.ts';
@@ -20,7 +22,17 @@ import { ranWithoutFaults } from './next-calls.ts';
 import { type Availability, describeAvailability, describeUnmeasured, explainWriteLoss, titleOf } from './outcome.ts';
 import { simulationModelOf } from './product-gaps.ts';
 import type { SimulationToolRequest } from './schema.ts';
-import { hadFailover, isQuery, rulesOutLoss, runsFinished } from './verdict.ts';
+import {
+  hadFailover,
+  isQuery,
+  isStalled,
+  NOT_CALIBRATED,
+  requestedFaults,
+  rulesOutLoss,
+  runsFinished,
+} from './verdict.ts';
+
+const SAFETY_ONLY = text`For a verdict on safety alone, set ${arg('safety_only', true)}.`;
 
 /** `unmet` lists the reasons why runs without a violation have no verdict. */
 export function simulationAnswer(
@@ -30,7 +42,7 @@ export function simulationAnswer(
   input: SimulationToolRequest,
 ): Answer {
   const { outcome, ...result } = describeResult(findings, gaps, unmet);
-  const runs = gaps.unmodeled.length > 0 ? {} : describeRuns(findings, input);
+  const runs = gaps.unmodeled.length > 0 || isStalled(findings) ? {} : describeRuns(findings, input);
   return {
     outcome,
     // Metrics would separate a missing verdict from its reason.
@@ -42,15 +54,9 @@ export function simulationAnswer(
 }
 
 function describeResult(findings: Findings, gaps: ProductGaps, unmet: readonly Requirement[]): Answer {
-  const [gap, ...otherGaps] = gaps.unmodeled;
-  const availability = gap === undefined ? describeAvailability(findings) : undefined;
-  if (findings.example !== undefined && gaps.ignoresViolations === undefined)
-    return describeViolation(findings, gaps, availability);
-  if (gap !== undefined) {
-    const property = gaps.ignoresViolations === 'no_failover' && findings.example?.violation.property;
-    const ignored = `The simulated protocol violates "${property}" if it fails over, but the product may not fail over here.`;
-    return { outcome: text`There is no verdict: ${gap}`, conditions: otherGaps, facts: property ? [ignored] : [] };
-  }
+  const availability = gaps.unmodeled.length === 0 ? describeAvailability(findings) : undefined;
+  if (findings.example !== undefined) return describeViolation(findings, gaps, availability);
+  if (isStalled(findings)) return describeStall(findings, availability);
   const [reason, ...otherReasons] = unmet;
   return reason === undefined
     ? describeSuccess(findings, gaps, availability)
@@ -82,6 +88,25 @@ function describeViolation(findings: Findings, { unmodeled }: ProductGaps, avail
   };
 }
 
+function describeStall(findings: Findings, measured: Availability | undefined): Answer {
+  const { stalls, runs, prepared } = findings;
+  const count = stalls?.seeds.length ?? 0;
+  const share = count < runs.length ? ` in ${count} of ${plural(runs.length, 'run')}` : '';
+  // The cause of another outage would not explain this one.
+  const availability = measured?.isOngoing ? measured : undefined;
+  const faults = requestedFaults(prepared).filter(isEndless);
+  const trigger =
+    availability?.trigger ?? `With ${formatList(faults.map((each) => describeFault(each, prepared.names)))}`;
+  const subject = `${titleOf(findings)} with ${plural(prepared.request.nodes, 'node')}`;
+  return {
+    outcome: joinText([`${trigger}, ${subject} stops writes, and they never resume${share}.`, causeOf(availability)]),
+    remedy: availability?.remedy,
+    facts: [summarizeGivenStates(prepared)?.conclusion],
+    conditions: [availability?.isDurable === false ? 'Acknowledged writes can be lost too.' : undefined],
+    nextSteps: [SAFETY_ONLY],
+  };
+}
+
 /** A loss of writes is also the violation of a property, which is not named a second time. */
 function listViolations({ invariants, metrics, runs, prepared }: Findings, lostData = 'acknowledged writes'): string {
   const { definition, config } = prepared;
@@ -102,7 +127,8 @@ function describeSuccess(findings: Findings, { staleReads }: ProductGaps, availa
   const { prepared, metrics, runs } = findings;
   const subject = subjectOf(findings, availability);
   const isDurable = (availability?.isDurable ?? testedDurability(findings)) && rulesOutLoss(findings);
-  const safety = `${isDurable ? 'loses no acknowledged write and ' : ''}violates no checked property`;
+  const isKept = `violates no ${findings.isSafetyOnly ? 'safety' : 'checked'} property`;
+  const safety = `${isDurable ? 'loses no acknowledged write and ' : ''}${isKept}`;
   const given = summarizeGivenStates(prepared);
   const scope = `in ${plural(countFinished(runs), 'run')}${describeFaults(findings)}`;
   const staleCause = staleReads?.cause === undefined ? '' : ` The cause is that ${staleReads.cause}.`;
@@ -124,15 +150,14 @@ function describeSuccess(findings: Findings, { staleReads }: ProductGaps, availa
       conditions: [lacksFailover ? 'No failover happened.' : undefined],
     };
   }
-  const { effect, hasOutage, remedy, loss, notes } = availability;
-  const risk = availability.isDurable === false ? 'A failover can lose acknowledged writes.' : undefined;
+  const { effect, hasOutage, remedy, notes } = availability;
   return {
     outcome: joinText([
-      `${subject} violates no checked property, ${hasOutage ? 'but' : 'and'} ${effect}.`,
+      `${subject} ${isKept}, ${hasOutage ? 'but' : 'and'} ${effect}.`,
       isDurable ? 'It loses no acknowledged write.' : '',
       causeOf(availability),
     ]),
-    ...mergeAdditions({ remedy: remedy ?? loss?.remedy, conditions: [risk, stale] }, notes),
+    ...mergeAdditions({ remedy, conditions: [stale] }, notes),
   };
 }
 
@@ -146,10 +171,11 @@ function testedDurability(findings: Findings): boolean {
 /** The outage and the analysis of given states are useful without a verdict, e.g. for a cluster without a quorum. */
 function describeUnknown(
   findings: Findings,
-  { missing, remedy }: Requirement,
+  reason: Requirement,
   others: readonly Requirement[],
   availability?: Availability,
 ): Answer {
+  const { missing, remedy } = reason;
   const given = summarizeGivenStates(findings.prepared);
   const conditions = others.map((other) => text`${other.missing}: ${other.remedy}.`);
   const explained = { remedy: text`${missing}: ${remedy}.`, conditions };
@@ -157,6 +183,14 @@ function describeUnknown(
     const outcome = `The runs give no verdict, but the given states show: ${given.conclusion}`;
     return { outcome, facts: given.facts, ...explained };
   }
+  if (reason === NOT_CALIBRATED && availability !== undefined)
+    return {
+      outcome: text`${missing}. ${subjectOf(findings, availability)} ${availability.effect}. It violates no safety property.`,
+      ...mergeAdditions(
+        { remedy: SAFETY_ONLY, facts: [causeOf(availability), availability.remedy] },
+        availability.notes,
+      ),
+    };
   const loss = rulesOutLoss(findings) ? undefined : explainWriteLoss(findings);
   if (availability === undefined || findings.measurement?.outages.length === 0) {
     const facts = [loss?.remedy, availability && `${subjectOf(findings, availability)} ${availability.effect}.`];
@@ -166,7 +200,7 @@ function describeUnknown(
     };
   }
   return {
-    outcome: `There is no verdict on safety. ${subjectOf(findings, availability)} ${availability.effect}.`,
+    outcome: `There is no verdict. ${subjectOf(findings, availability)} ${availability.effect}.`,
     ...mergeAdditions(explained, { facts: [causeOf(availability), availability.remedy] }, availability.notes),
   };
 }
@@ -225,7 +259,8 @@ function productCaveat({ system, settings, nodes: givenNodes }: SimulationToolRe
 const AVAILABILITY_EXPECTED = 0.5;
 const SIGNIFICANT_DIGITS = 3;
 
-function describeMetrics({ metrics, isAboutProduct, prepared, measurement }: Findings): Additions {
+function describeMetrics({ metrics, product, prepared, measurement }: Findings): Additions {
+  const isAboutProduct = product !== undefined;
   // The outages supersede these figures, and only a calibrated outage gives a time for a product.
   const { availability, failoverMs }: Partial<Findings['metrics']> = isAboutProduct || measurement ? {} : metrics;
   // The default network says nothing about the latency of a product.

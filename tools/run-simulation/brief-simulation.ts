@@ -18,7 +18,7 @@ export function briefSimulation(
   const { verdict, invariants = [], metrics, counterexample } = result;
   // With given states, the analysis of those states is the main result, and the runs matter only if they violate a
   // property.
-  const isAboutRuns = result.given === undefined || verdict === 'violated';
+  const isAboutRuns = result.invariants !== undefined && (result.given === undefined || verdict === 'violated');
   const calls = result.next_calls?.filter(({ tool }) => verdict === 'unknown' || tool === 'generate_retry_config');
   return {
     names: result.names,

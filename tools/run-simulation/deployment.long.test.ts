@@ -67,10 +67,10 @@ test('the refusal of a coordinator outage has a call that works', async () => {
   expect((await resultOf({ ...call, faults })).summary).toContain('demotes itself');
 });
 
-test('a suggested call repeats the deployment and its faults', async () => {
-  const call = { system: 'etcd 3.4', sites: REGIONS, settings: { 'election-timeout': 2000 }, down: ['eu-west-1'] };
+test('a suggested call repeats the deployment', async () => {
+  const call = { system: 'etcd 3.4', sites: REGIONS, settings: { 'election-timeout': 2000 }, scenario: 'none' };
   const { next_calls: calls } = await resultOf({ ...call, runs: 1 });
-  expect(calls?.at(-1)?.arguments).toEqual({ ...call, runs: 1000 });
+  expect(calls?.at(-1)?.arguments).toEqual({ ...call, scenario: 'swarm', runs: 100 });
 });
 
 test.each([

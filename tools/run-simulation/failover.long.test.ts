@@ -30,7 +30,7 @@ test.each([
 
 test.each([
   ['asynchronous', 'violated'],
-  ['synchronous', 'holds'],
+  ['semi_synchronous', 'holds'],
 ])('a short run of %s replication is unknown, and the duration that it names gives %s', async (mode, expected) => {
   const call = { ...ASYNCHRONOUS, settings: { mode, lease_ms: 30_000 } };
   const { verdict, summary, invariants } = await resultOf({ ...call, duration_ms: 5000 });
@@ -100,6 +100,7 @@ function verdictIn(summary: string): string | undefined {
   const [first = ''] = summary.split('. ');
   if (/no verdict/.test(first)) return 'unknown';
   if (/violates no checked property/.test(first)) return 'holds';
+  if (/never resume/.test(first)) return 'violated';
   return /(?:violates|loses) .* in \d+ of \d+ runs?/.test(first) ? 'violated' : undefined;
 }
 

@@ -3,6 +3,7 @@ import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
 import type { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
 import type { OutageMeasurement } from '../../src/engines/simulator/outages/measure-outages.ts';
+import type { Stalls } from '../../src/engines/simulator/outages/stalls.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { RunSummary } from '../../src/engines/simulator/summary.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
@@ -21,9 +22,11 @@ export interface Findings {
   readonly calibration?: Calibration | undefined;
   /** The product selected by `system`, if any. */
   readonly product: ProductFacet<'replication'> | undefined;
-  /** The caller named a product, even if only its textbook protocol is simulated. */
-  readonly isAboutProduct: boolean;
-  /** An input rule omitted a part of the request, such as a timeout of the product. */
+  /** Undefined unless a fault has no end, and the verdict is about liveness too. */
+  readonly stalls?: Stalls | undefined;
+  /** The caller asks only about safety. */
+  readonly isSafetyOnly: boolean;
+  /** An input rule assumed a part of the request, such as the number of members. */
   readonly isUndecided: boolean;
   /** The decisive settings that the given configuration lacks, so that the runs assume their values. */
   readonly missingSettings: readonly string[];
@@ -47,8 +50,8 @@ export interface ProductGaps extends Additions {
   readonly unmodeled: readonly Text[];
   /** Present if the simulated settings allow stale reads, which no property checks. The cause is a clause. */
   readonly staleReads?: { readonly cause?: string } | undefined;
-  /** Why a violation in the runs does not apply to the product: it may not fail over, or it shuts down cleanly. */
-  readonly ignoresViolations?: 'no_failover' | 'clean_restart' | undefined;
+  /** A violation in the runs does not apply to the product, which may not fail over. */
+  readonly ignoresViolations?: boolean | undefined;
   /** The product allows stale reads, even if the simulated protocol does not. */
   readonly isNotLinearizable?: boolean;
 }

@@ -8,21 +8,26 @@ import { shrinkRun } from '../../src/engines/simulator/counterexample.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
 import { measureOutages } from '../../src/engines/simulator/outages/measure-outages.ts';
+import { findStalls } from '../../src/engines/simulator/outages/stalls.ts';
 import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import { simulate, simulateRequest } from '../../src/engines/simulator/simulate.ts';
 import type { RunSummary } from '../../src/engines/simulator/summary.ts';
+import { mergeAdditions } from '../../src/kernel/answer.ts';
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { text } from '../../src/kernel/text.ts';
+import { declined } from '../../src/kernel/verdict.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import { outageRetryCalls } from '../generate-retry-config/outage-call.ts';
 import { simulationAnswer } from './answer.ts';
 import { counterexampleFields } from './counterexample.ts';
 import { displayedRun } from './displayed-run.ts';
+import { gapsBeforeRuns } from './early-decline.ts';
 import { gatherSimulationEvidence, simulationReferences } from './evidence.ts';
-import type { Findings } from './findings.ts';
+import type { Findings, ProductGaps } from './findings.ts';
 import { describeGivenStates } from './given-states.ts';
-import { countFinished, evaluateProperties, isIncomplete, withhold } from './invariants.ts';
+import { countFinished, evaluateProperties, isIncomplete, safetyOf, withhold } from './invariants.ts';
 import { metricsFields } from './metrics.ts';
 import { simulationNextCalls } from './next-calls.ts';
 import { findCalibration, longestOutageMs, reportedOutages } from './outages.ts';
@@ -30,7 +35,8 @@ import { productFindings } from './product-findings.ts';
 import { productGaps, simulationModelOf } from './product-gaps.ts';
 import { type RenderedRun, renderRun } from './render-run.ts';
 import { simulationRequestFrom, withVariantFaults } from './request.ts';
-import type { SimulationReport, SimulationToolRequest } from './schema.ts';
+import { neededDurationMs } from './run-length.ts';
+import type { SimulationDecline, SimulationReport, SimulationToolRequest } from './schema.ts';
 import { siteLossOf } from './site-loss.ts';
 import { withUnsentMessages } from './unreplicated-writes.ts';
 import { requestedFaults, rulesOutLoss, settingsGiven, simulationVerdict } from './verdict.ts';
@@ -38,7 +44,6 @@ import { requestedFaults, rulesOutLoss, settingsGiven, simulationVerdict } from 
 export interface SimulationContext extends Pick<ToolContext, 'repeatCall' | 'isBrief'> {
   readonly budget: Budget;
   readonly progress: Progress;
-  /** Without `system`, an input rule has replaced a product by its textbook protocol. */
   readonly isUndecided?: boolean;
   readonly inParts: (parts: readonly unknown[], onDone?: (done: number) => void) => Promise<readonly unknown[]>;
 }
@@ -51,8 +56,11 @@ const NOT_RENDERED: RenderedRun = { faults: [], timeline: [], diagram: '' };
 export async function handleRunSimulation(
   input: SimulationToolRequest,
   context: SimulationContext,
-): Promise<SimulationReport> {
+): Promise<SimulationReport | SimulationDecline> {
   const original = prepare(simulationRequestFrom(input));
+  const product = input.system === undefined ? undefined : resolveProduct(input.system, 'replication');
+  const early = gapsBeforeRuns({ product, prepared: original }, input);
+  if (early !== undefined) return declineOf(early, product);
   // The outages are the answer, so they are measured before the other runs can exhaust the time limit.
   const isSingleRun = input.replay !== undefined && original.request.stopAtViolation;
   const measurement = context.isUndecided || isSingleRun ? undefined : measureOutages(original, context.budget);
@@ -63,21 +71,37 @@ export async function handleRunSimulation(
     firstFailure === undefined
       ? undefined
       : shrinkRun(request, firstFailure.seed, firstFailure.property, context.budget);
-  const simulated = gatherFindings({ prepared, runs, example, measurement, retryNote }, input, context);
+  const simulated = gatherFindings({ prepared, runs, example, measurement, retryNote, product }, input, context);
   const gaps = productGaps(simulated, input);
-  const findings = productFindings(simulated, gaps, input);
+  if (gaps.unmodeled.length > 0 && (example === undefined || gaps.ignoresViolations)) return declineOf(gaps, product);
+  return reportOf(productFindings(simulated, gaps, input), gaps, input, context);
+}
+
+function declineOf(gaps: ProductGaps, product: Findings['product']): SimulationDecline {
+  const [first = '', ...others] = gaps.unmodeled;
+  const answer = { ...mergeAdditions({ conditions: others }, gaps), outcome: text`There is no verdict: ${first}` };
+  return { ...declined(answer, 'sampled'), ...defined({ premises: replicationPremises(product?.id) }) };
+}
+
+function reportOf(
+  findings: Findings,
+  gaps: ProductGaps,
+  input: SimulationToolRequest,
+  context: SimulationContext,
+): SimulationReport {
+  const { prepared, runs, example, stalls } = findings;
   const isDisplayed = context.isBrief !== true || input.include.length > 0;
   const displayed = isDisplayed ? displayedRun(findings, context.budget) : undefined;
   const outages = reportedOutages(findings)?.map(({ source: _source, ...outage }) =>
     settingsGiven(findings).isMet ? outage : { ...outage, lost_writes: 'possible' as const },
   );
-  const verdict = simulationVerdict(findings, gaps, (unmet) => simulationAnswer(findings, gaps, unmet, input));
+  const verdict = simulationVerdict(findings, (unmet) => simulationAnswer(findings, gaps, unmet, input));
   return {
     ...verdict,
     protocol: prepared.definition.title,
     nodes: [...prepared.names],
     runs_done: countFinished(runs),
-    runs_broken: runs.filter(({ violations }) => violations.length > 0).length,
+    runs_broken: stalls?.seeds.length ?? runs.filter(({ violations }) => violations.length > 0).length,
     invariants: reportedProperties(findings).map((each) => ({ ...defined({ ...each }) })),
     metrics: metricsFields(findings.metrics, displayed),
     ...(displayed === undefined ? NOT_RENDERED : renderRun(displayed, prepared, verdict, input)),
@@ -100,17 +124,20 @@ export async function handleRunSimulation(
 }
 
 function gatherFindings(
-  simulated: Search & Pick<Findings, 'example' | 'measurement'>,
+  simulated: Search & Pick<Findings, 'example' | 'measurement' | 'product'>,
   input: SimulationToolRequest,
-  { isUndecided = false }: SimulationContext,
+  { isUndecided = false, budget }: SimulationContext,
 ): Findings {
-  const product = input.system === undefined ? undefined : resolveProduct(input.system, 'replication');
+  const { prepared, runs, example } = simulated;
+  const isSafetyOnly = input.safety_only;
+  const isLivenessOpen = !isSafetyOnly && !isUndecided && example === undefined;
+  const stalls = isLivenessOpen ? findStalls(prepared, runs, neededDurationMs(prepared), budget) : undefined;
   const findings: Findings = {
     ...simulated,
-    metrics: aggregateMetrics(simulated.runs),
-    invariants: evaluateProperties(simulated.prepared, simulated.runs),
-    product,
-    isAboutProduct: product !== undefined || isUndecided,
+    metrics: aggregateMetrics(runs),
+    invariants: evaluateProperties(prepared, runs, stalls).filter(({ kind }) => kind !== 'eventually' || !isSafetyOnly),
+    stalls,
+    isSafetyOnly,
     isUndecided,
     missingSettings: input.missingSettings ?? [],
     siteLoss: siteLossOf(input),
@@ -123,7 +150,7 @@ function reportedProperties(findings: Findings): Findings['invariants'] {
   const { invariants, example } = findings;
   return example !== undefined || rulesOutLoss(findings)
     ? invariants
-    : withhold(invariants, ['holds'], 'the runs do not show whether a failover loses writes');
+    : withhold(invariants, 'the runs do not show whether a failover loses writes');
 }
 
 type Search = Pick<Findings, 'prepared' | 'runs' | 'retryNote'>;
@@ -134,12 +161,16 @@ async function search(
   original: PreparedSimulation,
   context: SimulationContext,
 ): Promise<Search> {
-  const first = { prepared: original, runs: await runAll(original, context), retryNote: undefined };
+  const runsOf = async (prepared: PreparedSimulation): Promise<readonly RunSummary[]> => {
+    const runs = await runAll(prepared, context);
+    return input.safety_only ? safetyOf(prepared, runs) : runs;
+  };
+  const first = { prepared: original, runs: await runsOf(original), retryNote: undefined };
   if (firstViolation(first.runs) !== undefined || isIncomplete(original.request, first.runs)) return first;
   const retry = secondAttempt(input, original);
   if (retry === undefined) return first;
   const prepared = prepare(retry.request);
-  const runs = await runAll(prepared, context);
+  const runs = await runsOf(prepared);
   return firstViolation(runs) === undefined ? first : { prepared, runs, retryNote: retry.note };
 }
 

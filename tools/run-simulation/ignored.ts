@@ -11,7 +11,7 @@ import { isUnsimulated } from './unsimulated.ts';
 
 type FaultInput = NonNullable<SimulationToolRequest['faults']>[number];
 
-const USED_WITH_REPLAY = ['replay', 'include', 'time_limit_ms', 'response_format'];
+const USED_WITH_REPLAY = ['replay', 'safety_only', 'include', 'time_limit_ms', 'response_format'];
 
 const FAULT_FIELDS: Readonly<Record<FaultInput['kind'], readonly (keyof FaultInput)[]>> = {
   partition: ['until_ms', 'nodes', 'from', 'direction', 'flap_period_ms'],

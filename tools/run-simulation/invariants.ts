@@ -1,6 +1,7 @@
 /** Aggregates the verdict of each property over all runs. */
 import type { Property } from '../../src/engines/protocols/property.ts';
 import type { NodeState } from '../../src/engines/protocols/protocol.ts';
+import { type Stalls, WRITES_RESUME } from '../../src/engines/simulator/outages/stalls.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
 import {
@@ -23,13 +24,14 @@ export interface PropertyVerdict {
 export function evaluateProperties(
   { definition, config, request }: PreparedSimulation,
   runs: readonly RunSummary[],
+  stalls?: Stalls,
 ): PropertyVerdict[] {
   const builtIn = definition.protocol.properties(config).map((property) => evaluateProperty(property, runs));
   const history = definition.history(config) === 'linearizable' ? [evaluateHistory(runs)] : [];
   const liveness = request.settleMs > 0 && runs.some(({ mustRecover }) => mustRecover) ? [evaluateLiveness(runs)] : [];
   const goals = builtIn.filter(({ kind }) => kind === 'sometimes');
   const isVacuous = goals.length > 0 && goals.every(({ verdict }) => verdict !== 'holds');
-  const result = [...builtIn, ...history, ...liveness];
+  const result = [...builtIn, ...history, ...liveness, ...(stalls === undefined ? [] : [evaluateStalls(stalls)])];
   if (isIncomplete(request, runs)) return markUndecided(result, 'not violated so far, but the runs were incomplete');
   return isVacuous ? markUndecided(result, 'not violated, but no run made progress') : result;
 }
@@ -86,6 +88,19 @@ function evaluateLiveness(runs: readonly RunSummary[]): PropertyVerdict {
   };
 }
 
+function evaluateStalls({ seeds, waitMs, isComplete }: Stalls): PropertyVerdict {
+  const [seed] = seeds;
+  const undecided = isComplete ? undefined : 'not decided within the time limit';
+  return {
+    name: WRITES_RESUME,
+    kind: 'eventually',
+    statement: 'Writes succeed again while the faults that have no end last.',
+    verdict: seed !== undefined ? 'violated' : isComplete ? 'holds' : 'unknown',
+    broken_in: seeds.length,
+    first: seed === undefined ? undecided : `seed ${seed}: no write succeeded in the last ${waitMs} ms of a longer run`,
+  };
+}
+
 function summarizeViolations(
   name: string,
   runs: readonly RunSummary[],
@@ -106,15 +121,25 @@ function formatTime({ atMs }: PropertyViolation): string {
   return atMs === undefined ? '' : ` at ${Number(atMs.toFixed(3))} ms`;
 }
 
-/** Replaces the given verdicts by `unknown`. */
+/** Replaces `holds` by `unknown`, in all properties or in those of one kind. */
 export function withhold(
   properties: readonly PropertyVerdict[],
-  verdicts: readonly PropertyVerdict['verdict'][],
   reason: string,
+  kind?: PropertyVerdict['kind'],
 ): PropertyVerdict[] {
   return properties.map((property) =>
-    verdicts.includes(property.verdict)
+    property.verdict === 'holds' && property.kind === (kind ?? property.kind)
       ? { ...property, verdict: 'unknown', first: `not decided, because ${reason}` }
       : property,
   );
+}
+
+/** Removes the violations of liveness from the runs. */
+export function safetyOf({ definition, config }: PreparedSimulation, runs: readonly RunSummary[]): RunSummary[] {
+  const own = definition.protocol.properties(config).filter(({ kind }) => kind === 'eventually');
+  const names = [LIVENESS, ...own.map(({ name }) => name)];
+  return runs.map((run) => ({
+    ...run,
+    violations: run.violations.filter(({ property }) => !names.includes(property)),
+  }));
 }

@@ -4,12 +4,12 @@ import { mergeAdditions, underAssumption } from '../../src/kernel/answer.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { unknown } from '../../src/kernel/verdict.ts';
 import { handleRunSimulation, type SimulationContext } from './handler.ts';
-import type { SimulationReport, SimulationToolRequest } from './schema.ts';
+import type { SimulationDecline, SimulationReport, SimulationToolRequest } from './schema.ts';
 
 export async function simulateEachReading(
   request: SimulationToolRequest,
   context: SimulationContext,
-): Promise<SimulationReport> {
+): Promise<SimulationReport | SimulationDecline> {
   const report = await handleRunSimulation(request, context);
   if (report.verdict !== 'holds') return report;
   for (const scenario of request.otherScenarios ?? []) {

@@ -1,10 +1,12 @@
 /** Converts the measured outages to result records, and decides whether their lengths apply to the named product. */
 import { CALIBRATIONS, type Calibration } from '../../src/catalog/products/calibration.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
+import type { NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
 import type { Gap } from '../../src/engines/simulator/outages/gaps.ts';
 import { gapsIn, type MeasuredRun, type SimulatedOutage } from '../../src/engines/simulator/outages/measure-outages.ts';
+import { faultsOfRun } from '../../src/engines/simulator/prepare.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { Fact } from '../../src/kernel/fact.ts';
 import { type Outage, type OutageTrigger, worstFirst } from '../../src/kernel/outage.ts';
@@ -65,8 +67,22 @@ export function mayLoseEarlyWrites({ prepared, calibration, measurement }: Findi
   return definition.acknowledgesEarly?.(config) === true && !isLossless;
 }
 
-export function hasTimes({ isAboutProduct, calibration }: Findings): boolean {
-  return !isAboutProduct || calibration !== undefined;
+export function hasTimes({ product, calibration }: Findings): boolean {
+  return product === undefined || calibration !== undefined;
+}
+
+/**
+ * Whether the product accepts writes where its model does. Without a calibration, that is known only for crashes of
+ * replicas, which are checked against its voting rules.
+ */
+export function showsAvailability(findings: Findings): boolean {
+  const { prepared, measurement } = findings;
+  const { nodes, seed } = prepared.request;
+  if (hasTimes(findings) || measurement === undefined) return true;
+  const isReplica = (node: NodeSelector): boolean => typeof node !== 'number' || node < nodes;
+  const areCrashes = faultsOfRun(prepared, seed).every((each) => each.kind === 'crash' && each.nodes.every(isReplica));
+  // A rule that the runs lack could stop the writes that they keep accepting.
+  return areCrashes && (missingMechanism(findings) === undefined || measurement.outages.length > 0);
 }
 
 /**

@@ -82,11 +82,11 @@ test('a loss is followed by its own cause, and the outage’s cause has its own 
 });
 
 test.each([{ synchronous_mode: 'quorum' }, { synchronous_mode: true, promote: 'most_advanced' }])(
-  'Patroni with %j keeps its verdict and metrics in a partition, and claims nothing about outages',
+  'Patroni with %j claims nothing about availability in a partition',
   async (settings) => {
     const { verdict, metrics, outages } = await simulate('patroni', { ...PATRONI, ...settings }, DCS_LOST);
-    expect([verdict, outages]).toEqual(['holds', undefined]);
-    expect(metrics).toMatchObject({ availability: { mean: expect.any(Number) }, lost_writes: { count: 0 } });
+    expect([verdict, outages]).toEqual(['unknown', undefined]);
+    expect([metrics.availability, metrics.lost_writes?.count]).toEqual([undefined, 0]);
   },
 );
 
@@ -128,7 +128,7 @@ test('a Patroni failover takes from ttl - loop_wait to ttl', async () => {
 });
 
 test.each([
-  [50, /^There is no verdict on safety\. When the leader is killed, etcd with 3 nodes stops writes for 1/],
+  [50, /^There is no verdict\. When the leader is killed, etcd with 3 nodes stops writes for 1/],
   [600, /^The simulation stopped early.*raise time_limit_ms/],
 ])('with a clock that advances %i ms per reading, the time limit does not hide the outage', async (stepMs, text) => {
   let nowMs = 0;

@@ -19,6 +19,6 @@ test.each([
   ],
 ])('the effect without an outage, if %s', (_, runs, effect) => {
   const measurement = { outages: [], faultClasses: ['follower_killed'], resolutionMs: 150 };
-  const findings = { runs, measurement, isAboutProduct: false, prepared: { request: { settings: {} } } };
+  const findings = { runs, measurement, prepared: { request: { settings: {} } } };
   expect(describeAvailability(findings as unknown as Findings)?.effect).toBe(effect);
 });

@@ -26,6 +26,7 @@ import {
   predictsStableLeader,
   type ReportedOutage,
   reportedOutages,
+  showsAvailability,
 } from './outages.ts';
 import { describeCoordinatorLoss } from './site-loss.ts';
 import { requestedFaults } from './verdict.ts';
@@ -63,6 +64,8 @@ export interface Availability extends Explanation {
   /** E.g. "stops writes for 5 s". */
   readonly effect: string;
   readonly hasOutage: boolean;
+  /** Writes did not resume in the median run. */
+  readonly isOngoing?: boolean | undefined;
   /** Whether no write was at risk during the outage; undefined without an outage. */
   readonly isDurable?: boolean;
   /** The object of "loses", if the outage shows how much is lost. */
@@ -89,6 +92,7 @@ export function describeAvailability(findings: Findings): Availability | undefin
     trigger: describeTrigger(worst, findings),
     effect: `${describeFrequency(worst)}stops ${isDurable ? '' : 'durable '}writes ${describeLength(worst)}`,
     hasOutage: true,
+    isOngoing: worst.ongoing,
     isDurable,
     lostData: describeLostData(worst, findings),
     cause,
@@ -178,8 +182,7 @@ function describeNoOutage(
       'is designed to continue with the same leader, but may not',
       `On a real ${CALIBRATIONS[product.id]?.release} cluster, ${deviation.observed}.`,
     );
-  if (missingMechanism(findings) !== undefined)
-    return result('may or may not stop writes', describeUncalibrated(findings));
+  if (!showsAvailability(findings)) return result('may or may not stop writes', describeUncalibrated(findings));
   if (!hasTimes(findings)) return result('keeps accepting writes', describeUncalibrated(findings));
   const isStable = predictsStableLeader(findings) && runs.every(({ elections }) => elections <= 1);
   const needsPreVote = product?.id === 'etcd' && prepared.request.settings.pre_vote === 'true';
@@ -278,9 +281,10 @@ function lacksReplicas(
 ): boolean {
   if (faultClass === undefined || faultClass === 'restart_all' || !(median.outlastsFault || median.isOngoing))
     return false;
-  const { min_isr: minIsr, write_copies: copies, min_backups: backups, failover, manager } = request.settings;
+  const { min_isr: minIsr, write_copies: copies, min_backups: backups, failover, manager, mode } = request.settings;
   const needsMajority = MAJORITY_PROTOCOLS.includes(request.protocol) && request.nodes <= 2;
-  const needsAll = [minIsr, copies, Number(backups) + 1].some((count) => Number(count) >= request.nodes);
+  const needsAll =
+    mode === 'synchronous' || [minIsr, copies, Number(backups) + 1].some((count) => Number(count) >= request.nodes);
   return (
     faultClass !== 'coordinator_lost' && (needsMajority || needsAll || (manager === 'sentinel' && failover === 'none'))
   );
@@ -300,6 +304,11 @@ function explainStall(outage: ReportedOutage, findings: Findings): Explanation {
     return { cause: 'no majority remains', remedy: 'Restore enough nodes for a majority.' };
   if (settings.failover === 'manual' && median.isOngoing && faultClass?.startsWith('leader'))
     return { cause: 'failover is manual' };
+  if (settings.mode === 'synchronous' && lacksReplicas(outage, findings))
+    return {
+      cause: 'a synchronous write waits for every node',
+      remedy: findings.product ? undefined : text`Use ${arg('settings', { mode: 'semi_synchronous' })}.`,
+    };
   if (lacksReplicas(outage, findings))
     return {
       cause: 'the remaining nodes are too few for a write or a failover',
@@ -319,7 +328,7 @@ function explainStall(outage: ReportedOutage, findings: Findings): Explanation {
     cause: isFailoverPossible
       ? `the fault ends after ${length}, before any failover${stability}`
       : `writes resume only after the fault of ${length} has ended`,
-    ...(findings.isAboutProduct && {
+    ...(findings.product && {
       remedy:
         'Let clients retry for longer than the ' +
         `outage${kind === 'crash' ? ', plus the startup time of the servers' : ''}.`,

@@ -3,51 +3,41 @@
 import type { Metrics } from '../../src/engines/simulator/metrics.ts';
 import type { Findings, ProductGaps } from './findings.ts';
 import { withhold } from './invariants.ts';
+import { showsAvailability } from './outages.ts';
 import { hasProductTimeouts } from './protocol-timeouts.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
 export function productFindings(findings: Findings, gaps: ProductGaps, input: SimulationToolRequest): Findings {
-  if (!findings.isAboutProduct) return findings;
-  const metrics = withoutDefaultTimings(findings, input);
-  if (!findings.isUndecided && gaps.unmodeled.length === 0) {
+  const { product, isUndecided } = findings;
+  if (product === undefined && !isUndecided) return findings;
+  const metrics = withoutDefaultTimings(findings);
+  if (!isUndecided && gaps.unmodeled.length === 0) {
     const invariants = findings.invariants.filter(({ kind }) => kind !== 'history' || gaps.isNotLinearizable !== true);
     const isTested = input.given_states !== undefined || findings.runs.some((run) => run.acknowledgedWrites > 0);
+    const tested = isTested ? invariants : withhold(invariants, 'no write was acknowledged');
+    if (showsAvailability(findings)) return { ...findings, metrics, invariants: tested };
     return {
       ...findings,
-      metrics,
-      invariants: isTested ? invariants : withhold(invariants, ['holds'], 'no write was acknowledged'),
+      metrics: { ...metrics, failoverMs: undefined, availability: undefined },
+      invariants: withhold(tested, 'this case is not calibrated', 'eventually'),
     };
   }
-  const keepsViolations = gaps.ignoresViolations === undefined;
-  // The outages of the killed processes stay listed, but without a calibration they have no length.
-  const isCleanRestart = gaps.ignoresViolations === 'clean_restart';
-  const keepsLoss = isCleanRestart || (keepsViolations && (metrics.lostWrites?.count ?? 0) > 0);
   return {
     ...findings,
-    measurement: isCleanRestart ? findings.measurement : undefined,
+    measurement: undefined,
     calibration: undefined,
-    invariants: withhold(
-      findings.invariants,
-      keepsViolations ? ['holds'] : ['holds', 'violated'],
-      'the runs differ from the named system',
-    ),
+    invariants: withhold(findings.invariants, 'the runs differ from the named system'),
     metrics: {
       ...metrics,
       failoverMs: undefined,
       availability: undefined,
-      lostWrites: keepsLoss ? metrics.lostWrites : undefined,
+      lostWrites: (metrics.lostWrites?.count ?? 0) > 0 ? metrics.lostWrites : undefined,
     },
   };
 }
 
-/** Omits the figures that the simulator's default timeouts and delays decide. */
-function withoutDefaultTimings(
-  { metrics, prepared, product, runs }: Findings,
-  { network }: SimulationToolRequest,
-): Metrics {
-  // On a network that the caller describes, round trips dominate the latency of any implementation.
-  if (product === undefined)
-    return network === undefined ? { ...metrics, latencyMs: undefined, writeLatencyMs: undefined } : metrics;
+/** Omits the figures that the simulator's default timeouts decide. */
+function withoutDefaultTimings({ metrics, prepared, runs }: Findings): Metrics {
   // A lock has no failure detector.
   if (hasProductTimeouts(prepared.request) || prepared.request.protocol === 'lease-lock') return metrics;
   const { availability, failoverMs } = metrics;

@@ -9,9 +9,7 @@ const { resultOf, failureOf } = toolCaller<Rendered<SimulationReport>>('run_simu
 const SHORT = { nodes: 3, runs: 1, duration_ms: 1000, settle_ms: 3000 };
 
 test.each([
-  [{ system: 'redis-sentinel', down: ['n1', 'n2'] }, 'In Redis Sentinel: With n1, n2 down'],
   [{ system: 'patroni', nodes: 2, scenario: 'leader-down' }, 'can stop accepting writes'],
-  [{ system: 'mongodb', settings: { w: 3 }, down: ['n3'] }, 'writes stop'],
   [{ system: 'mongodb', nodes: 9, scenario: 'leader-down' }, 'at most 7 voting members'],
   [{ system: 'redpanda', nodes: 5, down: ['n1', 'n2'] }, 'can stop'],
   [{ system: 'zookeeper', scenario: 'stale-reads' }, 'not linearizable'],
@@ -39,6 +37,14 @@ test.each([
   expect({ verdict, summary }).toEqual({ verdict: 'unknown', summary: expect.stringContaining(expected) });
 });
 
+test.each([
+  [{ system: 'redis-sentinel', down: ['n1', 'n2'] }, 'In Redis Sentinel: With n1, n2 down'],
+  [{ system: 'mongodb', settings: { w: 3 }, down: ['n3'] }, 'writes stop'],
+])('%j never accepts a write, and the summary gives the rule of the product', async (request, expected) => {
+  const report = await resultOf({ ...SHORT, ...request });
+  expect(report).toMatchObject({ verdict: 'violated', summary: expect.stringContaining(expected) });
+});
+
 const crash = (nodes: string[], at_ms: number, until_ms?: number) => ({ kind: 'crash', nodes, at_ms, until_ms });
 const loss = (at_ms: number, until_ms: number) => ({ kind: 'link', loss_probability: 1, at_ms, until_ms });
 
@@ -57,7 +63,7 @@ test.each([
 ])('writes lost in a failover count only if the product would fail over: %j is %s', async (request, expected) => {
   const { verdict, metrics } = await resultOf({ ...SHORT, ...request });
   expect(verdict).toBe(expected);
-  expect((metrics.lost_writes?.count ?? 0) > 0).toBe(expected === 'violated');
+  expect((metrics?.lost_writes?.count ?? 0) > 0).toBe(expected === 'violated');
 });
 
 test('every product that runs as Raft lists a slow leader disk, which the Raft model ignores', () => {
@@ -103,7 +109,7 @@ test.each([
 });
 
 test.each([
-  ['redis-sentinel', { a: 2, b: 2 }, 'a', 'holds', 'keeps accepting writes'],
+  ['redis-sentinel', { a: 2, b: 2 }, 'a', 'unknown', 'It violates no safety property'],
   ['redis-sentinel', { a: 2, b: 3 }, 'a', 'violated', 'acknowledged writes in 1 of 1 run'],
   ['redis-sentinel', { a: 2, b: 3 }, 'b', 'violated', 'acknowledged writes in 1 of 1 run'],
   ['patroni', { a: 2, b: 1 }, 'a', 'unknown', 'does not fail over'],
@@ -130,24 +136,17 @@ test('an etcd release before 3.5 runs without pre-vote', async () => {
 test.each([
   ['leader', 'unknown'],
   ['follower', 'holds'],
-])('a slow disk of an etcd %s has the verdict %s', async (node, verdict) => {
+])('a slow disk of an etcd %s has the verdict %s on safety', async (node, verdict) => {
   const faults = [{ kind: 'slow-disk', at_ms: 500, until_ms: 900, nodes: [node], delay_ms: 200 }];
-  expect((await resultOf({ ...SHORT, system: 'etcd', faults })).verdict).toBe(verdict);
-});
-
-test('a lock in a product is simulated as a generic lock, and the summary states its fencing', async () => {
-  const { verdict, summary } = await resultOf({ ...SHORT, system: 'zookeeper', protocol: 'lock', scenario: 'pause' });
-  expect(verdict).toBe('unknown');
-  expect(summary).toMatch(/generic lease lock.*checks fencing tokens/);
+  expect((await resultOf({ ...SHORT, system: 'etcd', faults, safety_only: true })).verdict).toBe(verdict);
 });
 
 test.each([
   ['redis-sentinel', true],
   ['etcd', false],
 ])('a failover of %s can lose a lock: %s', async (system, canLose) => {
-  const { summary, protocol } = await resultOf({ ...SHORT, system, protocol: 'lock' });
-  expect(summary.includes('can lose the lock')).toBe(canLose);
-  expect(protocol).toBe(canLose ? 'Primary-backup replication' : 'Lease lock');
+  const { summary, verdict, metrics } = await resultOf({ ...SHORT, system, protocol: 'lock' });
+  expect([verdict, metrics, summary.includes('can lose the lock')]).toEqual(['unknown', undefined, canLose]);
 });
 
 test('a misspelled product gets a suggestion', async () => {
@@ -156,7 +155,9 @@ test('a misspelled product gets a suggestion', async () => {
 
 test('a paused holder of a Redis lock is not protected by fencing tokens that Redis lacks', async () => {
   const { summary } = await resultOf({ system: 'redis', protocol: 'lock', scenario: 'pause', runs: 2 });
-  expect(summary).toMatch(/fencing=false.*violates "mutual exclusion/);
+  const generic = { protocol: 'lease-lock', settings: { fencing: false } };
+  expect(summary).toContain('protocol=lease-lock settings={"fencing":false}');
+  expect((await resultOf({ ...generic, scenario: 'pause', runs: 2 })).summary).toContain('violates "mutual exclusion');
 });
 
 test('a Redis Cluster without a size is simulated as one shard', async () => {

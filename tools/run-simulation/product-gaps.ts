@@ -1,21 +1,22 @@
 /** States where the simulated protocol does not behave like the named product. */
 
-import { CALIBRATIONS, UNMODELED_FAULTS } from '../../src/catalog/products/calibration.ts';
+import { UNMODELED_FAULTS } from '../../src/catalog/products/calibration.ts';
 import { settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
-import { isPlanned, traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
+import { traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { mergeAdditions, present } from '../../src/kernel/answer.ts';
-import { arg, call, text } from '../../src/kernel/text.ts';
+import { call, text } from '../../src/kernel/text.ts';
 import type { Findings, ProductGaps } from './findings.ts';
-import { missingMechanism } from './outages.ts';
 import type { SimulationToolRequest } from './schema.ts';
 import { staleReads } from './stale-reads.ts';
 import { requestedFaults } from './verdict.ts';
 import { checkCrashes, checkPartition, checkSiteLoss } from './voting-rules.ts';
 
+export const TEST_REAL_SERVERS = text`Test this on real servers with ${call('test_implementation')}.`;
+
 export function simulationModelOf(
-  { product, prepared }: Findings,
+  { product, prepared }: Pick<Findings, 'product' | 'prepared'>,
   input: SimulationToolRequest,
 ): SimulationModel | undefined {
   return product?.simulation?.(
@@ -27,7 +28,6 @@ export function simulationModelOf(
 export function productGaps(findings: Findings, input: SimulationToolRequest): ProductGaps {
   const { product, calibration } = findings;
   const model = simulationModelOf(findings, input);
-  if (isCleanRestart(findings)) return cleanRestartGaps(product?.title ?? 'the product');
   if (product === undefined || model === undefined) return staleReads(findings);
   const { modeled: settings } = splitSettings(product, input.settings);
   const { title } = product;
@@ -47,37 +47,21 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
     findings.example !== undefined || findings.runs.some(({ acknowledgedWrites }) => acknowledgedWrites > 0);
   return {
     ...mergeAdditions(...quorums, reads, {
-      remedy: faults.length > 0 ? text`Test this on real servers with ${call('test_implementation')}.` : undefined,
+      remedy: faults.length > 0 ? TEST_REAL_SERVERS : undefined,
       ...(isDecisive ? { conditions: differences } : { details: differences }),
     }),
     unmodeled,
-    ignoresViolations: quorums.find((gaps) => gaps.ignoresViolations)?.ignoresViolations,
+    ignoresViolations: quorums.some((gaps) => gaps.ignoresViolations),
     isNotLinearizable: reads.isNotLinearizable === true,
     staleReads: reads.staleReads,
   };
 }
 
-/** Only a calibrated product has a model of its shutdown. The scenario `rolling-restart` kills each node. */
-function isCleanRestart({ isAboutProduct, product, prepared }: Findings): boolean {
-  const isModeled =
-    product !== undefined && product.id in CALIBRATIONS && missingMechanism({ product, prepared }) === undefined;
-  const { scenario } = prepared.request;
-  return (
-    isAboutProduct && (scenario === 'rolling-restart' || (!isModeled && requestedFaults(prepared).some(isPlanned)))
-  );
-}
-
-function cleanRestartGaps(title: string): ProductGaps {
-  return {
-    unmodeled: [
-      `A clean restart or switchover of ${title} is not simulated: a shutdown can save data or transfer leadership, but these runs do not follow its rules.`,
-    ],
-    remedy: text`For a crash, use ${arg('scenario', 'leader-down')} or ${arg('scenario', 'one-node-down')}.`,
-    ignoresViolations: 'clean_restart',
-  };
-}
-
-function unmodeledFaults({ prepared, example }: Findings, id: string, title: string): string[] {
+export function unmodeledFaults(
+  { prepared, example }: Pick<Findings, 'prepared' | 'example'>,
+  id: string,
+  title: string,
+): string[] {
   const traits = traitsOf(requestedFaults(prepared), prepared.request.nodes);
   // A violation already shows the loss that a restart would add.
   const open = example === undefined ? traits : { ...traits, leader_restart: false, other_restart: false };

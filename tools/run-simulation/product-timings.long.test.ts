@@ -110,14 +110,9 @@ test.each([
 });
 
 test('a run that is too short for a failover is lengthened, and the summary says so', async () => {
-  const {
-    summary,
-    assumptions,
-    next_calls: calls,
-  } = await resultOf({ ...FAILOVER, system: 'kafka', duration_ms: 1000 });
+  const { summary, assumptions } = await resultOf({ ...FAILOVER, system: 'kafka', duration_ms: 1000 });
   expect(summary).toContain('duration_ms had no effect');
   expect([summary, ...assumptions].join()).toMatch(/duration_ms had no effect.*45000 ms/);
-  expect(calls?.at(-1)?.arguments).toEqual({ ...FAILOVER, system: 'kafka', duration_ms: 1000, runs: 1000 });
 });
 
 test('timeouts that the product rejects get no verdict, and contradicting ones an error', async () => {

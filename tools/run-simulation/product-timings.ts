@@ -78,7 +78,6 @@ export function translateTimeouts({
       remedy: text`Correct the timeouts, or let ${call('tune_timeouts')} choose them.`,
       undecided: {
         reason: text`There is no verdict, because the settings break a rule of ${product.title}. ${rules}.`,
-        assumption: `${product.title} runs with these values`,
       },
     }),
   };

@@ -16,9 +16,9 @@ function remedyIn(summary: string): Record<string, string> | undefined {
 
 const durationIn = (summary: string): number => Number(/set duration_ms=(\d+)/.exec(summary)?.[1]);
 
-/** The safe settings may fail over later, so the answer may first ask for a longer run. */
+/** The remedy for a loss promises only safety. Its settings may fail over later, and so need a longer run. */
 async function resultWith(call: { readonly settings?: object }, remedy: object): Promise<Rendered<SimulationReport>> {
-  const remedied = { ...call, settings: { ...call.settings, ...remedy } };
+  const remedied = { ...call, safety_only: true, settings: { ...call.settings, ...remedy } };
   const result = await resultOf(remedied);
   const durationMs = durationIn(result.summary);
   return durationMs ? resultOf({ ...remedied, duration_ms: durationMs }) : result;
@@ -61,7 +61,7 @@ test.each([
   const call = { system, nodes: 3, runs: 1, faults };
   const { verdict, summary } = await resultOf({ ...call, settings });
   expect(verdict).toBe('violated');
-  const remedied = await resultOf({ ...call, settings: { ...settings, ...remedyIn(summary) } });
+  const remedied = await resultWith({ ...call, settings }, remedyIn(summary) ?? {});
   expect(remedied.verdict, remedied.summary).toBe('holds');
 });
 

@@ -67,12 +67,10 @@ test.each([
   ['postgresql', 'rolling-restart'],
   ['redpanda', 'rolling upgrade'],
   ['consul', 'leader-shutdown'],
-])('%s gets no verdict and no times for "%s"', async (system, scenario) => {
+])('%s gets no verdict and no figures for "%s"', async (system, scenario) => {
   const { verdict, summary, outages, metrics, invariants } = await resultOf({ system, nodes: 3, scenario, runs: 1 });
-  expect([verdict, invariants.filter((each) => each.verdict !== 'unknown')]).toEqual(['unknown', []]);
+  expect([verdict, outages, metrics, invariants]).toEqual(['unknown', undefined, undefined, undefined]);
   expect(summary).toMatch(/^There is no verdict: A clean restart or switchover of \D* is not simulated\D*$/);
-  expect(outages?.length).toBeGreaterThan(0);
-  expect(JSON.stringify([outages, metrics])).not.toMatch(/length_s|failover_ms|availability/);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 /** The input and output schemas of `run_simulation`. */
 
 import * as z from 'zod';
-import type { Answered, WithVerdict } from '../../src/kernel/verdict.ts';
+import type { Answered, Verdict, WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   adviceFields,
   basisFields,
@@ -194,6 +194,7 @@ export const simulationFields = {
     milliseconds(600_000).default(5000).describe('Virtual recovery time after the faults, default 5000.'),
   ),
   runs: z.int().min(1).max(SIMULATION_RUNS_MAX).default(20).describe('Default 20, each with its own faults.'),
+  safety_only: z.boolean().default(false).describe('Writes need not resume.'),
   seed: seedField,
   replay: omittedIfEmpty(z.string().max(TOKEN_LENGTH_MAX)).optional().describe('Counterexample token.'),
   given_states: omittedIfEmpty(z.array(listedAs('object', givenNodeSchema, givenAcceptorSchema)).max(12))
@@ -266,7 +267,7 @@ const metricsSchema = z.object({
 export const simulationReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
-    'Whether every property held in every run; unknown if runs were incomplete, no write was acknowledged, a failover was not tested, or a requested fault or bug had no effect.',
+    'Whether every property held in every run, and writes resumed unless safety_only is set; unknown if runs were incomplete, no write was acknowledged, a failover was not tested, or a requested fault or bug had no effect.',
   ),
   ...basisFields,
   outages: z
@@ -394,4 +395,6 @@ export type SimulationToolRequest = z.output<typeof simulationRequestSchema> & {
   /** Set by an input rule: the whole cluster, if `nodes` and `sites` have become the replicas of one partition. */
   readonly wholeCluster?: { readonly nodes: number; readonly sites: Readonly<Record<string, number>> | undefined };
 };
+/** A decline has no figures. */
+export type SimulationDecline = Verdict & Partial<Omit<SimulationReport, keyof Verdict>>;
 export type SimulationReport = WithVerdict<Omit<z.input<typeof simulationReportSchema>, 'reproduce'>>;

@@ -21,7 +21,7 @@ describe('vacuous runs are unknown', () => {
     ],
     [{ ...RAFT, workload: { read_fraction: 1 } }, /^No write was acknowledged/],
     [
-      { ...RAFT, down: ['n1', 'n2'] },
+      { ...RAFT, down: ['n1', 'n2'], safety_only: true },
       /^[^.]*no verdict.*no majority remains.*No write was acknowledged.*: leave a quorum/,
     ],
     [

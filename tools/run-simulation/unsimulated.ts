@@ -9,12 +9,11 @@ import { attempt } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import { arg, call, type Text, text } from '../../src/kernel/text.ts';
-import { unknown, type Verdict } from '../../src/kernel/verdict.ts';
-import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
+import { declined } from '../../src/kernel/verdict.ts';
 import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
 import { baseOfVariant, isOutsideModel } from '../analyze-quorum/product-rules.ts';
 import { findModel } from '../tune-timeouts/scope.ts';
-import type { SimulationToolRequest } from './schema.ts';
+import type { SimulationDecline, SimulationToolRequest } from './schema.ts';
 
 /** False for a misspelled name, which gets an error with a suggestion. */
 export function isUnsimulated({ system, replay }: SimulationToolRequest): boolean {
@@ -33,16 +32,17 @@ const UNKNOWN_PRODUCT: Additions = {
 };
 
 /** The result if the simulator has no model of the system; otherwise undefined. */
-export function unsimulatedReport(request: SimulationToolRequest): (Verdict & { next_calls?: NextCall[] }) | undefined {
+export function unsimulatedReport(request: SimulationToolRequest): SimulationDecline | undefined {
   const { system, nodes, sites, down, settings } = request;
   if (system === undefined || !isUnsimulated(request)) return undefined;
   const isOutside = isOutsideModel(system);
-  const verdict = unknown({
-    outcome: `${system} is not modeled by the simulator, so nothing was run and there is no verdict.`,
-    ...mergeAdditions(isOutside ? UNKNOWN_PRODUCT : {}, describeKnownBehavior(request, nodes), closestModel(system)),
-    basis: 'sampled',
-    exercised: { runs: 0 },
-  });
+  const verdict = declined(
+    {
+      outcome: `${system} is not modeled by the simulator, so nothing was run and there is no verdict.`,
+      ...mergeAdditions(isOutside ? UNKNOWN_PRODUCT : {}, describeKnownBehavior(request, nodes), closestModel(system)),
+    },
+    'sampled',
+  );
   if (isOutside) return verdict;
   const hasSettings = Object.keys(settings).length > 0;
   const input = { system, ...defined({ node_count: nodes, sites, down }), ...(hasSettings && { settings }) };
@@ -67,12 +67,12 @@ function closestModel(system: string): Additions {
 }
 
 /** The conclusions from the product's voting rules and documented timeouts, without a simulation. */
-export function describeKnownBehavior(request: SimulationToolRequest, nodes: number | undefined): Additions {
+function describeKnownBehavior(request: SimulationToolRequest, nodes: number | undefined): Additions {
   return mergeAdditions({ conditions: describeOutage(request, nodes) }, describeTimeouts(request.system ?? ''));
 }
 
 /** A product with many replica groups can stop although one group on all of its nodes continues. */
-function describeOutage(request: SimulationToolRequest, nodes: number | undefined): Text[] {
+export function describeOutage(request: SimulationToolRequest, nodes: number | undefined): Text[] {
   const { system = '', sites, down } = request;
   const product = findProduct(system, 'replication');
   if (product === undefined) return [];

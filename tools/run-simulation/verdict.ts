@@ -1,6 +1,6 @@
 /**
  * The verdict of a simulation. Runs without a violation hold only if a write was acknowledged, the faults took
- * effect, and a failover was tested.
+ * effect, a failover was tested, and writes resumed.
  */
 
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
@@ -11,26 +11,28 @@ import type { Answer } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { holdsIfExercised, type Requirement, unknown, type Verdict, violated } from '../../src/kernel/verdict.ts';
-import type { Findings, ProductGaps } from './findings.ts';
-import { countFinished, isIncomplete } from './invariants.ts';
-import { findDeviation, mayLoseEarlyWrites } from './outages.ts';
+import type { Findings } from './findings.ts';
+import { countFinished, isIncomplete, type PropertyVerdict } from './invariants.ts';
+import { findDeviation, mayLoseEarlyWrites, reportedOutages, showsAvailability } from './outages.ts';
 import { firstElectionMs, neededDurationMs } from './run-length.ts';
+import { DURATION_MS_MAX } from './schema.ts';
 
 /** `answerFor` receives the requirements that the runs do not meet. */
-export function simulationVerdict(
-  findings: Findings,
-  gaps: ProductGaps,
-  answerFor: (unmet: readonly Requirement[]) => Answer,
-): Verdict {
+export function simulationVerdict(findings: Findings, answerFor: (unmet: readonly Requirement[]) => Answer): Verdict {
   const { prepared, runs } = findings;
   const states = isQuery(prepared) && { given_states: prepared.request.given?.length ?? 0 };
   const requires = requirementsOf(findings);
   const unmet = requires.filter(({ isMet }) => !isMet);
   const evidence = { ...answerFor(unmet), basis: 'sampled', exercised: exercisedBy(runs) } as const;
-  if (gaps.ignoresViolations !== undefined || findings.isUndecided) return unknown(evidence);
-  if (runs.some(({ violations }) => violations.length > 0)) return violated(evidence);
-  if (gaps.unmodeled.length > 0 || unmet.length > 0) return unknown(evidence);
+  if (findings.isUndecided) return unknown(evidence);
+  if (findings.example !== undefined || isStalled(findings)) return violated(evidence);
+  if (unmet.length > 0) return unknown(evidence);
   return holdsIfExercised({ ...evidence, exercised: { ...states, ...evidence.exercised }, requires, unused: [] });
+}
+
+/** True if writes never resume in some run. */
+export function isStalled({ stalls }: Findings): boolean {
+  return (stalls?.seeds.length ?? 0) > 0;
 }
 
 /** The later requirements are meaningful only for finished runs in which every property was decided. */
@@ -40,7 +42,7 @@ function requirementsOf(findings: Findings): readonly [Requirement, ...Requireme
   if (!finished.isMet || isQuery(prepared)) return [finished];
   const writes = exercisedBy(runs).acknowledged_writes;
   // An input rule that withholds the verdict also withholds that of each property.
-  const open = invariants.find(({ verdict, kind }) => verdict === 'unknown' && kind !== 'sometimes' && !isUndecided);
+  const open = invariants.find(({ verdict, kind }) => verdict === 'unknown' && isSafety(kind) && !isUndecided);
   if (open !== undefined && writes > 0) {
     const remedy = text`${open.kind === 'history' ? 'lower' : 'raise'} ${arg('duration_ms')}`;
     return [{ isMet: false, missing: `The property "${open.name}" is ${open.first}`, remedy }];
@@ -51,6 +53,37 @@ function requirementsOf(findings: Findings): readonly [Requirement, ...Requireme
     ...faultsTookEffect(findings),
     failoverTested(findings),
     settingsGiven(findings),
+    ...(findings.isSafetyOnly ? [] : writesResumed(findings)),
+  ];
+}
+
+function isSafety(kind: PropertyVerdict['kind']): boolean {
+  return kind === 'always' || kind === 'history';
+}
+
+export const NOT_CALIBRATED: Requirement = {
+  isMet: false,
+  missing: 'There is no verdict on availability',
+  remedy: text`for a verdict on safety alone, set ${arg('safety_only', true)}`,
+};
+
+function writesResumed(findings: Findings): Requirement[] {
+  const { stalls, measurement, prepared } = findings;
+  const isOngoing = measurement?.outages.some(({ gaps }) => gaps.some((gap) => gap.isOngoing)) === true;
+  const longerMs =
+    Math.max(prepared.request.durationMs, neededDurationMs(prepared)) + 2 * (stalls?.waitMs ?? prepared.timeout.ms);
+  return [
+    {
+      isMet: stalls?.isComplete !== false,
+      missing: 'The time limit ended the check that writes resume',
+      remedy: text`raise ${arg('time_limit_ms')}`,
+    },
+    {
+      isMet: !isOngoing || !failoverTested(findings).isMet,
+      missing: 'Some runs ended before writes resumed',
+      remedy: text`set ${arg('duration_ms', Math.min(DURATION_MS_MAX, longerMs))}`,
+    },
+    showsAvailability(findings) ? MET : NOT_CALIBRATED,
   ];
 }
 
@@ -213,14 +246,13 @@ function targetsLeader(fault: Fault, replicas: number): boolean {
 
 /** True if other seeds or longer runs of this request could lose a write. */
 function canLoseWrites(findings: Findings, hasFailover: boolean): boolean {
-  const { prepared, measurement } = findings;
-  const { request, definition, config } = prepared;
-  const probeLostWrites = measurement?.outages.some(({ gaps }) => gaps.some(({ lostWrites }) => lostWrites > 0));
-  if (probeLostWrites || findDeviation(findings)?.losesWrites) return true;
+  const { request, definition, config } = findings.prepared;
+  const isAtRisk = reportedOutages(findings)?.some(({ lost_writes: lost }) => lost !== 0);
+  if (isAtRisk || findDeviation(findings)?.losesWrites) return true;
   const isRandom =
     request.scenario === 'swarm' ||
     request.network.lossProbability > 0 ||
-    requestedFaults(prepared).some(
+    requestedFaults(findings.prepared).some(
       (fault) => fault.kind === 'link' && fault.lossProbability + fault.reorderingProbability > 0,
     );
   if (definition.acknowledgesEarly?.(config) !== true)

@@ -57,7 +57,7 @@ export function checkCrashes(
       : `With ${count} of ${nodes} nodes down, ${title} can stop accepting writes until they return or an operator intervenes: it tolerates ${plural(failuresSurvived, 'arbitrary node failure')}.`;
   const mayNotFailOver = protocol !== 'dynamo' && isSingleOutage(prepared);
   const remedy = count === nodes ? undefined : text`Use ${call('analyze_quorum')} to find the outages that stop it.`;
-  return { unmodeled: [effect], remedy, conditions, ignoresViolations: mayNotFailOver ? 'no_failover' : undefined };
+  return { unmodeled: [effect], remedy, conditions, ignoresViolations: mayNotFailOver };
 }
 
 /** The product's rules decide whether it survives the loss of the site, and the runs only add the length of the outage. */
@@ -71,7 +71,7 @@ export function checkSiteLoss({ siteLoss, measurement }: Findings, title: string
     return {
       unmodeled: [`The runs do not follow the voting rules of ${title}.`, rule],
       conditions: [scope],
-      ignoresViolations: 'no_failover',
+      ignoresViolations: true,
     };
   return {
     ...NO_GAPS,
@@ -122,8 +122,7 @@ export function checkPartition(
   if (isLeaderIsolated && votes < failoverVotes.needed && hasFailedOver) {
     return {
       unmodeled: [`${side}, so ${title} does not fail over during this partition.`],
-      ignoresViolations:
-        others.length === 0 && scenario !== 'swarm' && variant === undefined ? 'no_failover' : undefined,
+      ignoresViolations: others.length === 0 && scenario !== 'swarm' && variant === undefined,
     };
   }
   return !isLeaderIsolated && votes >= failoverVotes.needed && !hasFailedOver

@@ -8,6 +8,7 @@ function run(latencies: readonly number[], overrides: Partial<RunSummary> = {}):
     seed: 1,
     violations: [],
     reached: [],
+    lastWriteMs: 0,
     acknowledgedWrites: 1,
     effectiveFaults: [],
     staleReads: 0,

@@ -20,6 +20,8 @@ export interface RunSummary {
   readonly violations: readonly PropertyViolation[];
   readonly reached: readonly string[];
   readonly acknowledgedWrites: number;
+  /** The time of the last write that succeeded in the fault phase; 0 without one. */
+  readonly lastWriteMs: Milliseconds;
   readonly effectiveFaults: RunResult['effectiveFaults'];
   readonly staleReads: number;
   /** The number of acknowledged writes missing at the end. Undefined if no property tracks them. */
@@ -68,6 +70,7 @@ export function summarizeRun(options: RunOptions, result: RunResult): RunSummary
     ],
     reached: result.reached,
     acknowledgedWrites: writes.length,
+    lastWriteMs: (writes.findLast(({ completedUs = 0 }) => completedUs <= result.healUs)?.completedUs ?? 0) / US_PER_MS,
     effectiveFaults: result.effectiveFaults,
     staleReads: history.staleReads,
     lostWrites: result.lostWrites?.length,
@@ -123,17 +126,20 @@ const SLOT_PER_THINK_TIME = 5;
 /** Think time lengthens the slots only while the run keeps this many. */
 const SLOTS_MIN = 100;
 
+/** A failed compare-and-set is a valid response, not a rejected write. */
+export function isAttemptedWrite({ isWrite, outcome, command }: Operation): boolean {
+  return isWrite && (outcome !== 'failed' || command.kind === 'write');
+}
+
 /**
  * Divides the fault phase into slots. A slot counts if a write was pending or rejected in it, and is available if a
- * write succeeded in it. A failed compare-and-set is a valid response, not a rejection.
+ * write succeeded in it.
  */
 function availabilityOf(
   { operations, healUs, endUs }: RunResult,
   { clients, durationMs }: RunOptions,
 ): number | undefined {
-  const writes = operations.filter(
-    ({ isWrite, outcome, command }) => isWrite && (outcome !== 'failed' || command.kind === 'write'),
-  );
+  const writes = operations.filter(isAttemptedWrite);
   const succeeded = writes.filter(({ outcome }) => outcome === 'ok');
   if (writes.length === 0) return undefined;
   const sorted = succeeded.map(latencyMs).sort((a, b) => a - b);

@@ -22,6 +22,7 @@ const FIELDS = {
   seed: 'seed',
   durationMs: 'duration_ms',
   replay: 'replay',
+  safetyOnly: 'safety_only',
 } as const;
 
 /** Maps each output file flag to its result field. */
@@ -39,8 +40,8 @@ export function addSimulateCommand(program: Command, cli: CommandContext): void 
     description:
       'Runs a protocol in virtual time under a workload and faults, checks its properties at every step, and shrinks a ' +
       'violation to a minimal counterexample. Pass other input fields as key=value, as in `quorate call`.\n\n' +
-      'Exit codes: 0 every property held, 1 a property was violated, 2 bad input, 3 stopped early or not ' +
-      'exercised, 70 internal error.',
+      'Exit codes: 0 every property held, 1 a property was violated or writes never resumed, 2 bad input, ' +
+      '3 no verdict, 70 internal error.',
     examples: [
       ['quorate simulate raft --nodes 5 --runs 100', 'a hundred random fault schedules'],
       ['quorate simulate raft --nodes 3 --scenario majority-partition --svg run.svg', 'one scenario, with a diagram'],
@@ -56,6 +57,7 @@ export function addSimulateCommand(program: Command, cli: CommandContext): void 
     .option('--runs <count>', 'number of runs')
     .option('--seed <seed>', 'seed of the first run')
     .option('--duration-ms <ms>', 'duration of the fault phase, in virtual time')
+    .option('--safety-only', 'judge only safety, so that writes need not resume')
     .option('--replay <id>', 'replay a counterexample, from its id or its token')
     .option('--svg <file>', 'write the space-time diagram of the reported run')
     .option('--html <file>', 'write the diagram as a zoomable HTML page')
