@@ -6,9 +6,9 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
-import { isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
 import { type Answer, addToAnswer } from '../../src/kernel/answer.ts';
 import { renderAnswer } from '../../src/kernel/render-answer.ts';
+import type { Shortfall } from '../../src/kernel/verdict.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { Design, DistributedSolution, SolutionConfiguration } from '../../src/runtime/schemas/solution.ts';
 import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
@@ -19,17 +19,11 @@ import { planConsensus } from './problem-types/consensus.ts';
 import { planPartitioning } from './problem-types/partitioning.ts';
 import { planReplication } from './problem-types/replication.ts';
 import { planTransactions } from './problem-types/transaction.ts';
-import { productAnswer } from './product/answer.ts';
+import { productAnswer, productShortfall } from './product/answer.ts';
 import type { Deployment } from './product/deployment-rules.ts';
-import {
-  declinedSolution,
-  matchesDesign,
-  productFindings,
-  productSolution,
-  runsDesignProtocol,
-} from './product/product-solution.ts';
+import { matchesDesign, productFindings, productSolution, runsDesignProtocol } from './product/product-solution.ts';
 import { designFor } from './product/search.ts';
-import { declinedAnswer, designAnswer, productDetails, productUsesProtocol } from './solution/answer.ts';
+import { designAnswer, designShortfall, productDetails, productUsesProtocol } from './solution/answer.ts';
 import { checklistFor } from './solution/checklist.ts';
 import { explorationEvidence, simulationEvidence } from './solution/describe-results.ts';
 import type { Exploration } from './solution/exploration.ts';
@@ -51,8 +45,9 @@ import { writeDiagram } from './solution/write-diagram.ts';
 
 export interface SolveResult {
   /** The solution with its answer rendered, as a review or a handoff reads it. */
-  readonly solution: Omit<DistributedSolution, 'reproduce'>;
+  readonly solution: Omit<DistributedSolution, 'reproduce' | 'verdict' | 'basis' | 'exercised'>;
   readonly answer: Answer;
+  readonly shortfall: Shortfall;
   /** The generic design; undefined if the problem names a product that works differently. */
   readonly design: Design | undefined;
   /** All runs and explorations. */
@@ -72,15 +67,9 @@ const PLANNERS: Readonly<Record<DistributedProblem['problem_type'], Planner>> = 
   conflict: planConflicts,
 };
 
-/** Fails with `solution/infeasible` if no protocol can solve the problem. */
+/** The product, if any, must have a model. Fails with `solution/infeasible` if no protocol can solve the problem. */
 export function solve(given: Deployment, context: SolveContext): SolveResult {
-  const { system, settings: _, ...withoutProduct } = given;
-  if (system !== undefined && isUnmodeledProduct(system, 'replication')) {
-    const generic = solve(withoutProduct, context);
-    const answer = declinedAnswer(system);
-    const solution = { ...declinedSolution(generic.solution, system), ...renderAnswer(answer) };
-    return { ...generic, design: undefined, solution, answer, deployment: given };
-  }
+  const { system } = given;
   const design = system === undefined ? undefined : designFor(given);
   const problem = design?.deployment ?? given;
   const requirements = designRequirements(problem);
@@ -133,6 +122,7 @@ export function solve(given: Deployment, context: SolveContext): SolveResult {
       ...renderAnswer(answer),
     },
     answer,
+    shortfall: product === undefined ? designShortfall(problem, group, situation) : productShortfall(product),
     design: product === undefined || matchesDesign(problem, plan, product.situation) ? solution : undefined,
     deployment: problem,
     findings: findingsOf([...allObservations, ...(plan.compared ?? [])], explorations),

@@ -13,7 +13,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { formatPercent } from '../../src/kernel/format.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { arg, call, spellText, type Text, text } from '../../src/kernel/text.ts';
-import type { Answered } from '../../src/kernel/verdict.ts';
+import { type WithOptionalVerdict, withShortfall } from '../../src/kernel/verdict.ts';
 import { targetConditions } from './advice.ts';
 import { refuseAmbiguousOperation, refuseFileName } from './ambiguous-operation.ts';
 import { answerOf, findingsOf, isWithheld } from './answer.ts';
@@ -23,7 +23,7 @@ import { herdChart, loadChart, overloadChart } from './charts.ts';
 import { choosePolicy } from './choose.ts';
 import { defaultAssumptions } from './default-notes.ts';
 import { ASSUMED_TIMEOUT_MS, herds, type Recovery, recoveries, throttledLoads } from './effects.ts';
-import type { Analysis } from './finding.ts';
+import type { Analysis, Problem } from './finding.ts';
 import { LATE_MS, lastRetryOf, reliesOnKey } from './key-window.ts';
 import { simulatedPolicy } from './load-findings.ts';
 import { outageRow } from './outage.ts';
@@ -43,10 +43,12 @@ import { FAILURE_RATE_DEFAULT, type RetryReport, type RetryRequest } from './sch
 import { targetNames } from './target-configs.ts';
 import { warningsOf } from './warnings.ts';
 
+const SIMULATED_PROBLEMS: readonly (Problem | undefined)[] = ['synchronized_retries', 'contention', 'overload'];
+
 export function handleGenerateRetryConfig(
   request: RetryRequest,
   providedArguments?: readonly string[],
-): Answered<RetryReport> {
+): WithOptionalVerdict<RetryReport> {
   refuseFileName(request);
   refuseAmbiguousOperation(request, providedArguments);
   const analysis = analyze(request, providedArguments);
@@ -59,13 +61,17 @@ export function handleGenerateRetryConfig(
     { name: 'overload', svg: overloadChart(recovery, utilization) },
   ];
   const findings = findingsOf(analysis);
+  const harmful = findings.find(({ harm }) => harm !== undefined);
   const isReturned = !isWithheld(analysis, findings);
   // Unless the caller chose the errors, the question is whether a retry after a timeout would need a key.
   const retryOn = policy.hasDefaultErrors ? DEFAULT_POLICY.retryOn : policy.retryOn;
   const lastRetryMs = reliesOnKey(analysis) ? lastRetryOf(analysis).usualMs : longestMs;
   const idempotency = idempotencyRow({ ...policy, retryOn }, isRepeatable, schedule, lastRetryMs);
   const report = {
-    answer: answerOf(analysis, findings),
+    ...withShortfall(answerOf(analysis, findings), harmful && 'violated', {
+      basis: SIMULATED_PROBLEMS.includes(harmful?.problem) ? 'sampled' : 'proof',
+      exercised: { policies: 1 },
+    }),
     ...(isReturned && { policy: policyRow(analysis) }),
     warnings,
     configs: isReturned ? configRows(analysis) : [],

@@ -8,6 +8,7 @@ import {
   nextCallsField,
   responseFormatField,
   seedField,
+  shortfallFields,
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
@@ -98,6 +99,7 @@ const spreadFields = {
 
 export const retryReportSchema = z.object({
   summary: summaryField,
+  ...shortfallFields('the settings do harm, or none are returned'),
   policy: z
     .object({
       max_attempts: z.int().min(-1).max(ATTEMPTS_MAX).describe('Including the first call; -1 is unlimited.'),

@@ -8,6 +8,7 @@ import { isAtomicCommit, isSaga, type PatternName, titleOf } from '../../src/eng
 import { isUntyped, type Step } from '../../src/engines/transactions/step.ts';
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
 import { capitalize, formatList, formatNumber, plural } from '../../src/kernel/format.ts';
+import type { Shortfall } from '../../src/kernel/verdict.ts';
 import { type Analysis, runsOf, unknownToPrepare } from './analysis.ts';
 import { assumedFieldNotes } from './assumed-fields.ts';
 import { caveatsOf, impossiblePatternCaveats, providerCaveats, startsWithSend, unverifiedDatabase } from './caveats.ts';
@@ -62,6 +63,18 @@ export function answerOf(analysis: Analysis): Answer {
     nextSteps: nextStepsOf(analysis).map(minor),
   };
   return { ...mergeAdditions(notes, unusedInputNotes(analysis, analysis.plan)), outcome };
+}
+
+/** The caller's design is violated if it was impossible and is replaced, misses a requirement, or has a defect. */
+export function shortfallOf(analysis: Analysis): Shortfall {
+  const { choice, replacesDualWrite, unprepared, isOpen } = analysis;
+  if (replacesDualWrite || unprepared.length > 0) return 'violated';
+  if (isOpen || isOutboxConditional(analysis, choice.chosen)) return undefined;
+  return choice.chosen.objections.length > 0 || countDefects(analysis) > 0 ? 'violated' : undefined;
+}
+
+function countDefects(analysis: Analysis): number {
+  return lacksOperations(analysis) ? 0 : analysis.lint.filter(({ severity }) => severity === 'error').length;
 }
 
 /** The conditions of the result, most important first. The assumptions list those that the summary omits. */
@@ -126,10 +139,11 @@ function describeFit(analysis: Analysis): string[] {
     if (analysis.situation.steps.length === 1 && !isKnownDatabase(only))
       return [`A single step needs no commit protocol. It is atomic only if ${only.name} makes it so.`];
   }
-  const errors = analysis.lint.filter(({ severity }) => severity === 'error').length;
-  const defects = errors === 0 || lacksOperations(analysis) ? '' : `. The lint found ${plural(errors, 'error')}`;
+  const defects = countDefects(analysis);
   return [
-    `${title} ${describeMet(analysis, pattern)}${conditionOf(analysis)}${defects}.`,
+    defects === 0
+      ? `${title} ${describeMet(analysis, pattern)}${conditionOf(analysis)}.`
+      : `The lint found ${plural(defects, 'error')}. ${title}, once corrected, ${describeMet(analysis, pattern)}${conditionOf(analysis)}.`,
     ...(unknownToPrepare(analysis).length === 0
       ? []
       : ['Check this, and set xa to true or false. Without XA, use a saga or an outbox, without isolation.']),

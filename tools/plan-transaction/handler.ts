@@ -7,7 +7,8 @@ import { choosePattern } from '../../src/engines/transactions/choice/choose-patt
 import { decidedSituation } from '../../src/engines/transactions/choice/situation.ts';
 import { lintSteps } from '../../src/engines/transactions/lint/lint-steps.ts';
 import { type Activity, planTransaction } from '../../src/engines/transactions/plan.ts';
-import { answerOf } from './answer.ts';
+import { withShortfall } from '../../src/kernel/verdict.ts';
+import { answerOf, shortfallOf } from './answer.ts';
 import { providerFacts } from './caveats.ts';
 import { runFaults } from './fault-report.ts';
 import { generateDefinitions } from './generate-definitions.ts';
@@ -31,7 +32,7 @@ export function handlePlanTransaction(request: TransactionRequest): TransactionR
 
   const premises = providerFacts(situation);
   const report = {
-    answer: answerOf(analysis),
+    ...withShortfall(answerOf(analysis), shortfallOf(analysis), { basis: 'proof', exercised: { patterns: 1 } }),
     pattern,
     unmet: isOutboxConditional(parsed, choice.chosen) ? [] : [...objections],
     gives_up: givesUp,

@@ -5,10 +5,11 @@
 
 import * as z from 'zod';
 import { UNLISTED } from '../../src/kernel/unlisted.ts';
-import type { Answered } from '../../src/kernel/verdict.ts';
+import type { WithOptionalVerdict } from '../../src/kernel/verdict.ts';
 import {
   premisesField,
   responseFormatField,
+  shortfallFields,
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
@@ -66,6 +67,7 @@ const condition = z.string().optional().describe('Present if the pattern is unde
 
 export const transactionReportSchema = z.object({
   summary: summaryField,
+  ...shortfallFields('the pattern does not meet a requirement, or a step has an error'),
   pattern: z.string().describe('The chosen or requested pattern.'),
   pattern_condition: z
     .string()
@@ -167,4 +169,4 @@ export const transactionReportSchema = z.object({
 });
 
 export type TransactionRequest = z.output<typeof transactionRequestSchema>;
-export type TransactionReport = Answered<Omit<z.input<typeof transactionReportSchema>, 'reproduce'>>;
+export type TransactionReport = WithOptionalVerdict<Omit<z.input<typeof transactionReportSchema>, 'reproduce'>>;

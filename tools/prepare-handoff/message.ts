@@ -5,7 +5,7 @@ import type { StartingSpecification } from '../../src/runtime/schemas/starting-s
 
 interface Design {
   readonly problem: DistributedProblem;
-  readonly solution: { readonly summary: string };
+  readonly summary: string;
 }
 
 export function handoffMessage(
@@ -21,9 +21,7 @@ export function handoffMessage(
     ...section('Given', inputs),
     ...section('Established', findings),
     ...section('Assumed, not verified', assumptions),
-    ...(design === undefined
-      ? []
-      : [`Problem: \`${JSON.stringify(design.problem)}\``, `Design: ${design.solution.summary}`]),
+    ...(design === undefined ? [] : [`Problem: \`${JSON.stringify(design.problem)}\``, `Design: ${design.summary}`]),
     ...(specification === undefined ? [] : specificationSection(specification, design?.problem.system)),
     `Please reply with: ${reply.required.join(', ').replaceAll('_', '-')}.`,
   ].join('\n\n');

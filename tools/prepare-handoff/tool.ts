@@ -2,7 +2,7 @@ import * as z from 'zod';
 import { maskCredentials } from '../../src/kernel/credentials/mask.ts';
 import { maskDeep } from '../../src/kernel/credentials/secret-mask.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { quote, text } from '../../src/kernel/text.ts';
+import { quote, spellText, text } from '../../src/kernel/text.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import {
   reproduceField,
@@ -11,10 +11,13 @@ import {
   truncationFields,
 } from '../../src/runtime/schemas/common-fields.ts';
 import { handoffRequestSchema, handoffSchema } from '../../src/runtime/schemas/handoff.ts';
+import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import { prepareHandoff as prepare } from '../design/handoff.ts';
 import { ignoredInHandoff } from '../design/ignored.ts';
-import { solve } from '../design/solve.ts';
+import type { SolveContext } from '../design/solution/plan.ts';
+import { type SolveResult, solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
+import { declineUnmodeledProduct } from '../solve-problem/input-rules.ts';
 import { handoffMessage } from './message.ts';
 import { route } from './route.ts';
 
@@ -68,7 +71,7 @@ export const prepareHandoff = defineTool({
     // A handoff goes to another agent, and repeats what the user has pasted.
     const request = maskDeep(given, maskCredentials);
     const { to, ...notes } = providedArguments?.includes('to') === true ? { to: request.to } : route(request);
-    const solved = problem && { problem, ...solve(problem, { budget, progress, isBrief: true }) };
+    const solved = problem && { problem, ...designOf(problem, { budget, progress, isBrief: true }) };
     const specification = solved?.design && startingSpecification(solved.problem, solved.design);
     const handoff = { ...prepare({ ...request, to }), ...defined({ specification }) };
     return {
@@ -82,3 +85,13 @@ export const prepareHandoff = defineTool({
   },
   ignored: ignoredInHandoff,
 });
+
+function designOf(
+  problem: DistributedProblem,
+  context: SolveContext,
+): Pick<SolveResult, 'design'> & { summary: string } {
+  const reason = declineUnmodeledProduct(problem)?.undecided?.reason;
+  if (reason !== undefined) return { design: undefined, summary: spellText(reason) };
+  const { design, solution } = solve(problem, context);
+  return { design, summary: solution.summary };
+}

@@ -3,6 +3,7 @@
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { checkMergeTable } from '../../src/engines/conflicts/merge-table.ts';
 import { plural } from '../../src/kernel/format.ts';
+import { withShortfall } from '../../src/kernel/verdict.ts';
 import type { ConflictReport } from './schema.ts';
 
 const LISTED_PAIRS_MAX = 5;
@@ -20,16 +21,16 @@ export function reportMergeTable(lines: readonly string[]): ConflictReport {
         ? `Replicas converge: the merge is idempotent, commutative and associative on all ${plural(states.length, 'state')}.`
         : `Nothing in the table contradicts convergence, but ${plural(missing.length, 'pair')} of states ${missing.length === 1 ? 'has' : 'have'} no result.`;
   const pairs = `${missing.slice(0, LISTED_PAIRS_MAX).join(', ')}${missing.length > LISTED_PAIRS_MAX ? ' and the others' : ''}`;
+  const answer = {
+    outcome: verdict,
+    remedy: converges === undefined ? `Add the results of ${pairs}.` : undefined,
+    conditions: [
+      counterexample === undefined ? 'The table is assumed to contain every state that replicas can reach.' : undefined,
+    ],
+  };
+  const shortfall = converges === undefined ? 'unknown' : converges ? undefined : 'violated';
   return {
-    answer: {
-      outcome: verdict,
-      remedy: converges === undefined ? `Add the results of ${pairs}.` : undefined,
-      conditions: [
-        counterexample === undefined
-          ? 'The table is assumed to contain every state that replicas can reach.'
-          : undefined,
-      ],
-    },
+    ...withShortfall(answer, shortfall, { basis: 'proof', exercised: { states: states.length } }),
     ...(converges === undefined ? {} : { converges }),
     evidence: [
       {

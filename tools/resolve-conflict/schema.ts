@@ -3,8 +3,13 @@
 import * as z from 'zod';
 import { parseTimestamp } from '../../src/kernel/calendar.ts';
 import type { Json } from '../../src/kernel/canonical-json.ts';
-import type { Answered } from '../../src/kernel/verdict.ts';
-import { responseFormatField, summaryField, trailingFields } from '../../src/runtime/schemas/common-fields.ts';
+import type { WithOptionalVerdict } from '../../src/kernel/verdict.ts';
+import {
+  responseFormatField,
+  shortfallFields,
+  summaryField,
+  trailingFields,
+} from '../../src/runtime/schemas/common-fields.ts';
 import { terse } from '../../src/runtime/schemas/unlisted.ts';
 import { normalizeSteps, normalizeVersions } from './normalize-input.ts';
 
@@ -106,6 +111,7 @@ const relationSchema = z.enum([
 
 export const conflictReportSchema = z.object({
   summary: summaryField,
+  ...shortfallFields('the merge table lets replicas diverge'),
   merged: json.optional().describe('The result of merging everything with the requested strategy.'),
   converges: z.boolean().optional().describe('Whether all replicas end with the same value regardless of merge order.'),
   siblings: z
@@ -173,4 +179,4 @@ export const conflictReportSchema = z.object({
 });
 
 export type ConflictRequest = z.output<typeof conflictRequestSchema>;
-export type ConflictReport = Answered<Omit<z.input<typeof conflictReportSchema>, 'reproduce'>>;
+export type ConflictReport = WithOptionalVerdict<Omit<z.input<typeof conflictReportSchema>, 'reproduce'>>;

@@ -80,8 +80,8 @@ type Input = z.output<typeof input>;
 
 /** Applies a rule of `solve_problem` to the reviewed problem. */
 function forProblem(rule: InputRule<Input['problem']>): InputRule<Input> {
-  return ({ problem }) => {
-    const adjustment = rule(problem);
+  return ({ problem }, budget) => {
+    const adjustment = rule(problem, budget);
     return adjustment && { ...adjustment, change: { problem: { ...problem, ...adjustment.change } } };
   };
 }
@@ -116,6 +116,14 @@ export const reviewSolutionTool = defineTool({
     },
   ],
   inputRules: [...DEPLOYMENT_RULES, completeRedisCluster].map(forProblem),
+  declinedFields: () => ({
+    violations: [],
+    claims_checked: 0,
+    claims: [],
+    not_checked: [],
+    evidence: [],
+    references: [],
+  }),
   run: async ({ problem, solution }, { budget, progress, runs, isUndecided }) => {
     const review = describeReview(
       reviewSolution(problem, solution, { budget, progress }, await checkRuns(solution, runs)),

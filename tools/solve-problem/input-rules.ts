@@ -20,6 +20,15 @@ export function omitProtocolName({ system }: DistributedProblem): Adjusted {
   };
 }
 
+export function declineUnmodeledProduct({ system }: DistributedProblem): Adjusted {
+  if (system === undefined || !isUnmodeledProduct(system, 'replication')) return undefined;
+  return {
+    change: {},
+    remedy: text`Omit ${arg('system')} for a generic design.`,
+    undecided: { reason: `${system} is not modeled, so there is no design for it.` },
+  };
+}
+
 const REDIS_MASTERS_MIN = 3;
 
 /** Plain `redis` resolves to Sentinel, which does not partition data. Settings may be those of Sentinel. */

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { addToAnswer, minor } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { withShortfall } from '../../src/kernel/verdict.ts';
 import { reproduceCommand } from '../../src/runtime/registry/call-command.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { trySaveRun } from '../../src/runtime/registry/save-run.ts';
@@ -11,13 +12,19 @@ import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { solutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
 import { drawCluster } from '../analyze-quorum/picture/draw-cluster.ts';
-import { asArguments, DEPLOYMENT_RULES } from '../design/product/deployment-rules.ts';
+import { asArguments, DEPLOYMENT_RULES, type Deployment } from '../design/product/deployment-rules.ts';
+import { declinedSolution } from '../design/product/product-solution.ts';
 import { briefSolution } from '../design/solution/brief-solution.ts';
 import { designDiagram } from '../design/solution/design-diagram.ts';
 import { handoffOf } from '../design/solution/follow-up.ts';
 import { solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
-import { completeRedisCluster, omitProtocolName, partitionRedisAsCluster } from './input-rules.ts';
+import {
+  completeRedisCluster,
+  declineUnmodeledProduct,
+  omitProtocolName,
+  partitionRedisAsCluster,
+} from './input-rules.ts';
 
 const input = z.strictObject({
   ...problemFields,
@@ -80,10 +87,18 @@ export const solveProblem = defineTool({
       fails: 'solution/infeasible',
     },
   ],
-  inputRules: [omitProtocolName, partitionRedisAsCluster, ...DEPLOYMENT_RULES, completeRedisCluster],
-  run: async (request, { budget, progress, runs }) => {
+  inputRules: [
+    omitProtocolName,
+    declineUnmodeledProduct,
+    partitionRedisAsCluster,
+    ...DEPLOYMENT_RULES,
+    completeRedisCluster,
+  ],
+  declinedFields: ({ system = '', otherSettings }: Deployment) =>
+    declinedSolution(otherSettings === undefined ? system : `${system} with these settings`),
+  run: async (request, { budget, progress, runs, isUndecided }) => {
     const { response_format: format, include, ...problem } = request;
-    const { solution, answer, design, findings, plan, deployment } = solve(problem, { budget, progress });
+    const { solution, answer, shortfall, design, findings, plan, deployment } = solve(problem, { budget, progress });
     const reproduce = reproduceCommand('solve_problem', { ...asArguments(problem), ...defined({ include }) });
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
     const stored = await trySaveRun(runs, content, 'the explorations and simulations behind the evidence');
@@ -98,8 +113,9 @@ export const solveProblem = defineTool({
       format === 'detailed' ? undefined : OMITTED_IF_BRIEF,
     ];
     const draw = drawCluster(() => designDiagram(deployment, plan));
+    const verdict = withShortfall(answer, isUndecided ? 'unknown' : shortfall, COVERAGE);
     return addToAnswer(
-      { ...fields, answer, draw, ...defined({ handoff, specification }) },
+      { ...fields, ...verdict, draw, ...defined({ handoff, specification }) },
       { conditions: [omission], nextSteps },
     );
   },
@@ -109,6 +125,8 @@ export const solveProblem = defineTool({
     ...defined({ specification: solution.specification }),
   }),
 });
+
+const COVERAGE = { basis: 'proof', exercised: { designs: 1 } } as const;
 
 const OMITTED_IF_BRIEF = text`A brief result omits the alternatives and the checklist: to get them, add ${arg('response_format', 'detailed')}.`;
 

@@ -6,7 +6,7 @@ import { baselineOf, fitSettings } from '../../src/engines/elections/fitted-sett
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { toleratedStallMs } from '../../src/engines/elections/stalls.ts';
 import { exceedsNetworkLimit, ROUND_TRIPS_PER_TIMEOUT, type TunedTimeouts } from '../../src/engines/elections/tune.ts';
-import { type Answer, mergeAdditions } from '../../src/kernel/answer.ts';
+import { type Answer, mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { formatList, formatNumber } from '../../src/kernel/format.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
 import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
@@ -27,6 +27,7 @@ interface Findings {
   readonly failover: Failover;
   /** Absent if the caller gave no timeout and the recommended one works. */
   readonly judgment: Answer | undefined;
+  readonly isViolated: boolean;
   /** Present if another setting than the timeout must cover the pause. */
   readonly pauseNote: string | undefined;
   readonly recommendation: Recommendation;
@@ -35,7 +36,7 @@ interface Findings {
 }
 
 export function answerOf(findings: Findings): Answer {
-  const { system, request, tuned, trips, judgment, pauseNote, recommendation, hasMedian } = findings;
+  const { system, request, tuned, trips, judgment, pauseNote, recommendation, hasMedian, isViolated } = findings;
   const figures = describeFailover(findings);
   const { killed, silent } = leaderOutage(system, tuned.settings);
   const own = {
@@ -54,8 +55,10 @@ export function answerOf(findings: Findings): Answer {
     ],
   };
   // The renderer states a sentence only once, so the outcome may also be among the facts or conditions.
-  const outcome = pauseNote ?? judgment?.outcome ?? figures;
-  return { ...mergeAdditions({ conditions: [judgment?.outcome] }, recommendation.notes, judgment, own), outcome };
+  const [outcome = figures, ...others] = present(
+    isViolated ? [judgment?.outcome, pauseNote] : [pauseNote, judgment?.outcome],
+  );
+  return { ...mergeAdditions({ conditions: others }, recommendation.notes, judgment, own), outcome };
 }
 
 /** For a rejected timeout, the settings are omitted, because a list of changes reads as advice. */

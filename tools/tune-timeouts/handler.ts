@@ -22,7 +22,6 @@ import {
   tuneTimeouts,
 } from '../../src/engines/elections/tune.ts';
 import { type Answer, addToAnswer } from '../../src/kernel/answer.ts';
-import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { type Fact, fact, withRelease } from '../../src/kernel/fact.ts';
 import { attempt, fail } from '../../src/kernel/failure.ts';
@@ -30,13 +29,14 @@ import { formatList, formatNumber } from '../../src/kernel/format.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { arg, spellText, type Text, text } from '../../src/kernel/text.ts';
-import type { Answered } from '../../src/kernel/verdict.ts';
+import { type WithOptionalVerdict, withShortfall } from '../../src/kernel/verdict.ts';
+import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import type { Evidence, NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import { outageRetryCalls } from '../generate-retry-config/outage-call.ts';
 import { answerOf, diskNotes, NEGLIGIBLE_PER_DAY, otherCauseNotes } from './answer.ts';
 import { failoverChart, falseElectionChart } from './charts.ts';
 import { timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
-import { type CheckedTimeout, isRejected, judgeRecommendation, judgeTimeout } from './judge-timeout.ts';
+import { type CheckedTimeout, isRejected, isViolated, judgeRecommendation, judgeTimeout } from './judge-timeout.ts';
 import { interpretPause } from './pause.ts';
 import { belowDefaultNotes, type Recommendation, recommendationFor, UNMEASURED_NOTE } from './recommendation.ts';
 import type { TimeoutReport, TimeoutRequest, UnmodeledReport } from './schema.ts';
@@ -49,22 +49,22 @@ import { judgeDifference, networkWarnings, ruleText, timeoutWarnings, unfinished
 const P99_TO_MEDIAN = 2;
 const ACCRUAL_THRESHOLD = 8;
 
+type Context = Pick<ToolContext, 'budget' | 'providedArguments' | 'isUndecided'>;
+
 export function handleTuneTimeouts(
   request: TimeoutRequest,
-  budget: Budget,
-  providedArguments: readonly string[],
-): Answered<TimeoutReport> | Answered<UnmodeledReport> {
+  context: Context,
+): WithOptionalVerdict<TimeoutReport> | WithOptionalVerdict<UnmodeledReport> {
   if (isUnmodeled(request.system)) return unmodeledReport(request, tripsOf(request));
   const system = findModel(request.system) ?? resolveProduct(request.system, 'elections');
-  return modeledReport(system, request, budget, providedArguments);
+  return modeledReport(system, request, context);
 }
 
 function modeledReport(
   system: ProductFacet<'elections'>,
   request: TimeoutRequest,
-  budget: Budget,
-  providedArguments: readonly string[],
-): Answered<TimeoutReport> {
+  { budget, providedArguments = [], isUndecided }: Context,
+): WithOptionalVerdict<TimeoutReport> {
   const isNetworkMeasured = providedArguments.some((name) => name.startsWith('rtt_'));
   const hasMedian = providedArguments.includes('rtt_ms') || providedArguments.includes('rtt_samples_ms');
   const trips = tripsOf(request);
@@ -77,7 +77,8 @@ function modeledReport(
   const { splitRate } = failover;
   const lease = leaseOf(system, tuned, request.clock_drift_ppm);
   const { falseSuspicionsPerDay: falseRate } = tuned;
-  const { judgment, recommendation } = judgmentOf({ system, tuned, trips, stalls, splitRate: splitRate ?? 0 }, request);
+  const judged = judgmentOf({ system, tuned, trips, stalls, splitRate: splitRate ?? 0 }, request);
+  const { recommendation } = judged;
   const isUnmeasured = !isNetworkMeasured && (writeMs ?? request.pause_ms) === undefined && !hasTimeout(request);
   const [caveat, ...otherCaveats] = [
     ...diskNotes(system, writeMs),
@@ -88,8 +89,10 @@ function modeledReport(
   // An assumed round trip rules out nothing.
   const otherCauses = isNetworkMeasured && !hasTimeout(request) ? otherCauseNotes(system, tuned, trips, request) : [];
   const difference = judgeDifference(request, tuned);
+  const answer = answerOf({ system, request, tuned, trips, failover, pauseNote, hasMedian, ...judged });
+  const shortfall = isUndecided ? 'unknown' : judged.isViolated ? 'violated' : undefined;
   const report = {
-    answer: answerOf({ system, request, tuned, trips, failover, judgment, pauseNote, recommendation, hasMedian }),
+    ...withShortfall(answer, shortfall, { basis: 'sampled', exercised: { timeouts: 1 } }),
     recommended: recommendedRow(system, recommendation),
     config: { file: system.config.file, content: configOf(system, recommendation.timeouts) + configLine },
     failover_ms: failover.percentiles,
@@ -194,7 +197,7 @@ function recommendedRow(system: ElectionSystem, { timeouts, source }: Recommenda
 function judgmentOf(
   fitted: Omit<CheckedTimeout, 'requestedMs' | 'isSetting' | 'recommended'>,
   request: TimeoutRequest,
-): { readonly judgment: Answer | undefined; readonly recommendation: Recommendation } {
+): { readonly judgment: Answer | undefined; readonly recommendation: Recommendation; readonly isViolated: boolean } {
   const { system, tuned, trips, stalls } = fitted;
   const { election_timeout_min_ms: minMs, nodes } = request;
   const hasSettings = request.settings !== undefined;
@@ -204,6 +207,7 @@ function judgmentOf(
     return {
       judgment: outcome === undefined ? undefined : { outcome },
       recommendation: { timeouts: tuned, source: 'computed' },
+      isViolated: outcome !== undefined,
     };
   }
   // On a very slow network, no setting of the product may work.
@@ -216,13 +220,14 @@ function judgmentOf(
     recommended: recommended.ok ? recommended.value : tuned,
   };
   const difference = judgeDifference(request, tuned);
-  const rejection = isRejected(checked) ? [judgeTimeout(checked).outcome] : [];
+  const judgment = judgeTimeout(checked);
   return {
     judgment:
-      difference === undefined
-        ? judgeTimeout(checked)
-        : { ...difference, conditions: [...(difference.conditions ?? []), ...rejection] },
+      difference !== undefined && isRejected(checked)
+        ? { ...difference, outcome: text`${judgment.outcome} ${difference.outcome}` }
+        : (difference ?? judgment),
     recommendation: recommendationFor(checked, nodes),
+    isViolated: isViolated(checked),
   };
 }
 

@@ -178,9 +178,9 @@ function addThirdVoter({ system, nodes }: TimeoutRequest): Adjusted {
   const product = findModel(system);
   if (product === undefined || nodes > 2) return undefined;
   const { title, hasExternalCoordinator, hasOwnQuorumRule } = product;
-  const assuming = (count: 2 | 3, reason: string): Adjusted => ({
+  const assuming = (count: 2 | 3, reason: string, isViolation = true): Adjusted => ({
     change: { nodes: count },
-    undecided: { reason, assumption: `there are ${count} members` },
+    undecided: { reason, assumption: `there are ${count} members`, isViolation },
   });
   if (nodes === 1) {
     return hasExternalCoordinator
@@ -189,7 +189,7 @@ function addThirdVoter({ system, nodes }: TimeoutRequest): Adjusted {
   }
   if (hasExternalCoordinator) return undefined;
   return hasOwnQuorumRule
-    ? assuming(3, `Whether two nodes of ${title} can fail over is not modeled here.`)
+    ? assuming(3, `Whether two nodes of ${title} can fail over is not modeled here.`, false)
     : assuming(3, `${title} cannot fail over with two voters, whatever the timeouts: the survivor is not a majority.`);
 }
 

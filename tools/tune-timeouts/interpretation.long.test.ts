@@ -125,7 +125,7 @@ test('tuning stops at the highest value that the vendor advises', async () => {
 test('the time limit of the simulation is not reported as a failover time', () => {
   const input = { system: 'etcd', rtt_ms: 1, election_timeout_min_ms: 1000, fsync_p99_ms: 60_000 };
   // The small budget ends the simulation after a few trials.
-  const { answer, warnings } = handleTuneTimeouts(timeoutRequestSchema.parse(input), stepBudget(2000), []);
+  const { answer, warnings } = handleTuneTimeouts(timeoutRequestSchema.parse(input), { budget: stepBudget(2000) });
   const { summary, assumptions } = renderAnswer(answer);
   expect([summary, assumptions[0]].join(' ')).toMatch(/^(?!.*median\)).*may fail to elect a leader/);
   expect(warnings[0]).toContain('failover_ms holds only lower bounds');

@@ -45,10 +45,8 @@ export function judgeTimeout(checked: CheckedTimeout): Answer {
 function describeVerdict(checked: CheckedTimeout): Answer {
   const { system, requestedMs, tuned, splitRate } = checked;
   const subject = `Your timeout of ${formatNumber(requestedMs)} ms${describeSetting(checked)}`;
-  const { clamped, values } = tuned.settings;
   const fittedMs = comparableMs(checked, tuned.settings);
-  const capped = clamped.find(({ name, max }) => name in system.timeout && values.get(name) === max);
-  if (capped !== undefined && requestedMs > fittedMs) {
+  if (isTooLong(checked)) {
     return {
       outcome: `${subject} is too long: the documented maximum of ${system.title} is ${formatNumber(fittedMs)} ms.`,
     };
@@ -177,7 +175,23 @@ export function judgeRecommendation(fitted: Omit<FittedTimeout, 'requestedMs' | 
 
 /** True if the judgment calls the timeout too short or risky, or its range too narrow. */
 export function isRejected(checked: CheckedTimeout): boolean {
-  return reasonsTooShort(checked).length > 0 || checked.splitRate > SPLIT_RATE_MAX || isRisky(checked);
+  return causesElections(checked) || isRisky(checked);
+}
+
+/** A risky timeout is no violation, because nothing that the caller measured exceeds it. */
+export function isViolated(checked: CheckedTimeout): boolean {
+  return causesElections(checked) || isTooLong(checked);
+}
+
+function causesElections(checked: CheckedTimeout): boolean {
+  return reasonsTooShort(checked).length > 0 || checked.splitRate > SPLIT_RATE_MAX;
+}
+
+function isTooLong(checked: CheckedTimeout): boolean {
+  const { system, requestedMs, tuned } = checked;
+  const { clamped, values } = tuned.settings;
+  const isCapped = clamped.some(({ name, max }) => name in system.timeout && values.get(name) === max);
+  return isCapped && requestedMs > comparableMs(checked, tuned.settings);
 }
 
 /** Only a measured pause justifies a timeout below the vendor's. */

@@ -6,6 +6,7 @@ import {
   adviceFields,
   responseFormatField,
   seedField,
+  shortfallFields,
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
@@ -93,6 +94,7 @@ const windowSchema = z.object({
 
 const modeledReportSchema = z.object({
   summary: summaryField,
+  ...shortfallFields('the timeout is too short, too long or too narrow, or no failover is possible'),
   recommended: z
     .object({
       source: z.enum(['computed', 'input']).describe('With input, the settings only restate the given timeout.'),

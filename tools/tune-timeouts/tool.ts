@@ -45,6 +45,6 @@ export const tuneTimeouts = defineTool({
   }),
   clampedArguments: ['nodes'],
   inputRules: TIMEOUT_INPUT_RULES,
-  run: (request, { budget, providedArguments = [] }) => handleTuneTimeouts(request, budget, providedArguments),
+  run: handleTuneTimeouts,
   ignored: ignoredTimeoutArguments,
 });

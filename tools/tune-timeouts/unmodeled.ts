@@ -9,11 +9,11 @@ import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { ROUND_TRIPS_PER_TIMEOUT } from '../../src/engines/elections/tune.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
 import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
-import type { Answered } from '../../src/kernel/verdict.ts';
+import { declined, type WithOptionalVerdict, withShortfall } from '../../src/kernel/verdict.ts';
 import type { TimeoutRequest, UnmodeledReport } from './schema.ts';
 import { familyOf } from './scope.ts';
 
-export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): Answered<UnmodeledReport> {
+export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): WithOptionalVerdict<UnmodeledReport> {
   const { system } = request;
   const guide = findTimeoutGuide(system);
   const bound = lowerBound(guide?.explainsPause ? { ...request, pause_ms: 0 } : request, trips);
@@ -26,8 +26,17 @@ export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): Ans
     documented,
     ...describeBound(bound, timeoutMs, guide?.limits),
   ];
+  const { minMs = 0, maxMs = Infinity } = guide?.limits ?? {};
+  const isOutside = timeoutMs !== undefined && (timeoutMs <= bound.ms || timeoutMs < minMs || timeoutMs > maxMs);
+  // Without the product's limits, the caller's timeout gets no verdict.
+  const shortfall = guide?.limits === undefined ? 'unknown' : isOutside ? 'violated' : undefined;
   return {
-    answer: { outcome, remedy: guide === undefined ? describeAlternative(system) : undefined, conditions },
+    ...(guide === undefined
+      ? declined({ outcome, remedy: describeAlternative(system), conditions })
+      : withShortfall({ outcome, conditions }, timeoutMs === undefined ? undefined : shortfall, {
+          basis: 'proof',
+          exercised: { timeouts: 1 },
+        })),
     warnings: [],
     premises: guide === undefined ? [] : [guide.fact],
     evidence:

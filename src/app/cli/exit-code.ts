@@ -1,6 +1,7 @@
 /**
  * The exit codes of the process.
  */
+import type { LogReport } from '../../../tools/interpret-logs/schema.ts';
 import type { Failure, Result } from '../../kernel/failure.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 
@@ -22,10 +23,21 @@ export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
 /** From best to worst. */
 const SEVERITY: readonly ExitCode[] = [EXIT.done, EXIT.unknown, EXIT.violated, EXIT.badInput, EXIT.internal];
 
-export function exitCodeOf(outcome: Result<ToolResult>): ExitCode {
+export function exitCodeOf(outcome: Result<ToolResult>, tool?: string): ExitCode {
   if (!outcome.ok) return exitCodeOfFailure(outcome.failure);
+  if (tool === 'interpret_logs') return exitCodeOfLogs(outcome.value as Partial<LogReport>);
   if (outcome.value.verdict === 'violated') return EXIT.violated;
   return outcome.value.verdict === 'unknown' ? EXIT.unknown : EXIT.done;
+}
+
+/** Planned maintenance does not count as a failure. */
+const HEALTHY_MODES: ReadonlySet<string> = new Set(['healthy', 'planned_restart', 'leadership_transfer']);
+
+/** A diagnosis has findings instead of a verdict, and the result of a query has neither. */
+function exitCodeOfLogs({ findings: [first] = [], complete }: Partial<LogReport>): ExitCode {
+  if (first === undefined) return complete === false ? EXIT.unknown : EXIT.done;
+  if (first.mode === 'insufficient_evidence') return EXIT.unknown;
+  return HEALTHY_MODES.has(first.mode) ? EXIT.done : EXIT.violated;
 }
 
 export function exitCodeOfFailure({ code }: Failure): ExitCode {

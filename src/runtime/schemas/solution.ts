@@ -3,7 +3,16 @@
 import * as z from 'zod';
 import { claimSchema, proposedClaimSchema } from './claim.ts';
 import { clusterPictureFields } from './cluster-picture-fields.ts';
-import { adviceFields, evidenceSchema, referenceSchema, summaryField, trailingFields } from './common-fields.ts';
+import {
+  adviceFields,
+  basisFields,
+  evidenceSchema,
+  referenceSchema,
+  shortfallFields,
+  summaryField,
+  trailingFields,
+  verdictSchema,
+} from './common-fields.ts';
 import { handoffSchema } from './handoff.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
 import { unlisted } from './unlisted.ts';
@@ -75,6 +84,7 @@ const configurationSchema = z.object({
 /** The result of `solve_problem`. */
 export const solutionSchema = z.object({
   summary: summaryField,
+  ...shortfallFields('the design does not meet a requirement'),
   ...fixedFields,
   failure_scenarios: z
     .array(
@@ -130,6 +140,9 @@ const unreadCalls = z.array(adviceFields.next_calls.unwrap().element.partial()).
 /** The input of `review_solution`. */
 export const proposedSolutionSchema = z.strictObject({
   summary: passthroughField(sentence, 'Summary, if any.'),
+  verdict: passthroughField(verdictSchema, 'Verdict; not reviewed.'),
+  basis: passthroughField(basisFields.basis, 'Basis; not reviewed.'),
+  exercised: passthroughField(z.record(z.string().max(100), z.number()), 'Counts; not reviewed.'),
   protocol: sentence.describe('Protocol, e.g. "Raft".'),
   claims: z
     .array(proposedClaimSchema)

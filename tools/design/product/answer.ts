@@ -3,6 +3,7 @@ import { mainCaveatOf, resolveProduct } from '../../../src/catalog/products/cata
 import { type Answer, present } from '../../../src/kernel/answer.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { arg, call, type Text, text } from '../../../src/kernel/text.ts';
+import type { Shortfall } from '../../../src/kernel/verdict.ts';
 import type { SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
 import { formatSettings } from '../../analyze-quorum/alternatives.ts';
 import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
@@ -32,9 +33,11 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
   const shortfall = describeShortfall(findings);
   const distance = describeAssumedDistance(design.deployment);
   const [outcome = `The fault tolerance of ${title} is undecided.`, ...conditions] = present([
-    describeProductScope(title, problem),
     problem.network_assumptions?.byzantine_tolerance ? `${title} tolerates only crashes, not Byzantine failures.` : '',
     shortfall,
+    situation.isWritable === false ? situation.sentences[0] : '',
+    shortfall === undefined && isUndecided(findings) ? `Whether ${title} meets every requirement is undecided.` : '',
+    describeProductScope(title, problem),
     describeChanges(findings, shortfall !== undefined),
     describeTolerance(title, findings),
     ...situation.sentences,
@@ -48,6 +51,22 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
   ]);
   // The summary of an outage has no figure that depends on the distance.
   return { outcome, conditions, details: [...details, down === undefined ? undefined : distance] };
+}
+
+export function productShortfall(findings: ProductFindings): Shortfall {
+  const { problem, situation } = findings;
+  const isByzantine = problem.network_assumptions?.byzantine_tolerance === true;
+  if (isByzantine || situation.isWritable === false || describeShortfall(findings) !== undefined) return 'violated';
+  return isUndecided(findings) ? 'unknown' : undefined;
+}
+
+function isUndecided({ problem, design, situation }: ProductFindings): boolean {
+  return situation.isWritable !== false && design.unmet.some((goal) => isRequired(problem, goal));
+}
+
+/** The caller of an outage asks about that outage, and not about any site. */
+function isRequired({ down, failure_tolerance: failures }: Deployment, goal: Goal): boolean {
+  return !(goal === 'sites' && down !== undefined) && !(goal === 'failures' && failures === undefined);
 }
 
 const TOOLS: Partial<Record<Deployment['problem_type'], string>> = {
@@ -75,10 +94,7 @@ function describeShortfall({ problem, design, configuration }: ProductFindings):
       const because = unmetConsistency(sized, goal);
       return because && `the consistency requirement: ${because}`;
     }
-    // The analysis of an outage already says which site the cluster cannot lose.
-    if (goal === 'sites' && problem.down !== undefined) return undefined;
-    if (goal === 'failures' && problem.failure_tolerance === undefined) return undefined;
-    if (verdictOn(sized, [...met, goal], failures) !== 'violated') return undefined;
+    if (!isRequired(problem, goal) || verdictOn(sized, [...met, goal], failures) !== 'violated') return undefined;
     if (goal === 'writes') return 'the consistency requirement: a failure can lose acknowledged writes';
     return `the requirement to survive ${goal === 'sites' ? 'the loss of a site' : plural(failures, 'node failure')}`;
   };

@@ -12,6 +12,7 @@ import { normalizeProduct } from '../../analyze-quorum/product-rules.ts';
 import {
   describeDecisive,
   namesOf,
+  suggestOmission,
   suggestSpelling,
   unmodeledSettings,
 } from '../../analyze-quorum/unmodeled-settings.ts';
@@ -47,13 +48,10 @@ function separateSettings({ system = '', settings: given }: Deployment): Adjustm
       timeouts: omitSettings(given, Object.keys(others)),
       otherSettings: omitSettings(others, Object.keys(settings)),
     },
-    ignored: unusedSettings(unused),
+    ignored: decisive.length > 0 ? [] : unusedSettings(unused),
     ...(decisive.length > 0 && {
-      remedy: suggestSpelling(decisive),
-      undecided: {
-        reason: `${describeDecisive(decisive)}.`,
-        assumption: `the cluster runs without ${decisive.length === 1 ? 'that setting' : 'those settings'}`,
-      },
+      remedy: suggestSpelling(decisive) ?? suggestOmission(decisive),
+      undecided: { reason: `${describeDecisive(decisive)}, so nothing was computed.` },
     }),
   };
 }

@@ -5,6 +5,7 @@ import type { ProductFacet } from '../../../src/catalog/products/product.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { withRelease } from '../../../src/kernel/fact.ts';
 import { plural } from '../../../src/kernel/format.ts';
+import type { Coverage } from '../../../src/kernel/verdict.ts';
 import type { Claim } from '../../../src/runtime/schemas/claim.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution, SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
@@ -22,7 +23,10 @@ import { productNextCalls } from './next-calls.ts';
 import type { ProductDesign } from './search.ts';
 import { formatLatency, writeLatencyOf } from './write-latency.ts';
 
-type Solution = Omit<DistributedSolution, 'reproduce' | 'summary' | 'assumptions' | 'next_steps'>;
+type Solution = Omit<
+  DistributedSolution,
+  'reproduce' | 'summary' | 'assumptions' | 'next_steps' | keyof Coverage | 'verdict'
+>;
 type GenericSolution = Solution & { readonly configuration: SolutionConfiguration };
 type Product = ProductFacet<'replication'>;
 
@@ -138,23 +142,20 @@ function claimsOfGoals({ deployment, met }: ProductDesign): Claim[] {
   ];
 }
 
-/** Declines a product without a replication model. */
-export function declinedSolution(generic: Solution, system: string): Solution {
-  const refusal = `Not modeled for ${system}.`;
+/** The fields that `distributed_solution` requires, for a product or a setting that is not modeled. */
+export function declinedSolution(subject: string): Solution {
+  const refusal = `Not modeled for ${subject}.`;
   return {
     ...withoutProtocol(),
-    performance_characteristics: unmodeledPerformance(system),
-    checklist: openChecklist(generic, system),
-    claims: [],
-    evidence: [],
-    diagram: '',
-
     protocol: refusal,
     correctness_proof: refusal,
     failure_scenarios: [{ scenario: 'Any failure', behavior: refusal, recovery: refusal }],
+    performance_characteristics: unmodeledPerformance(subject),
+    checklist: [],
+    claims: [],
+    evidence: [],
     implementations: [],
-
-    next_calls: [],
+    diagram: '',
   };
 }
 

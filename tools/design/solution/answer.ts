@@ -6,6 +6,7 @@ import { type Answer, minor } from '../../../src/kernel/answer.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import { roundSignificant } from '../../../src/kernel/rounding.ts';
 import { arg, call, type Text, text } from '../../../src/kernel/text.ts';
+import type { Shortfall } from '../../../src/kernel/verdict.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
 import { describeAssumedDistance } from './distances.ts';
@@ -56,11 +57,18 @@ export function productDetails(
   );
 }
 
-export function declinedAnswer(system: string): Answer {
-  return {
-    outcome: `${system} is not modeled, so there is no design for it.`,
-    remedy: text`Omit ${arg('system')} for a generic design.`,
-  };
+/** The design is violated if it stops in the given outage, or else after the loss of a site. */
+export function designShortfall(
+  { sites = {}, down }: DistributedProblem,
+  { nodes, replicas, writeQuorum, sizes }: ReplicaGroup,
+  situation: DeploymentAnalysis | undefined,
+): Shortfall {
+  if (situation === undefined) return undefined;
+  const { isWritable, sitesSurvived, nodesDown } = situation;
+  const lost = down === undefined ? Math.max(0, ...Object.values(sites)) : nodesDown;
+  const isOneGroup = sizes !== undefined && replicas === nodes;
+  const continues = isOneGroup ? (isWritable ?? sitesSurvived !== 0) : lost <= replicas - writeQuorum;
+  return continues ? undefined : 'violated';
 }
 
 const INDEPENDENCE = 'Nodes fail independently of each other.';

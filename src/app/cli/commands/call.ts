@@ -158,7 +158,7 @@ async function callEachLine(
           number,
         );
     terminal.out.write(`${shown}\n`);
-    worst = worstOf(worst, exitCodeOf(outcome));
+    worst = worstOf(worst, exitCodeOf(outcome, tool.name));
   }
   await executor.close();
   return worst;

@@ -12,7 +12,7 @@ import { type ToolReport, withoutAnswer } from '../../../runtime/registry/tool-r
 import { assertValidResult } from '../../../runtime/registry/validate-result.ts';
 import { spellForShell, withCallsAsSteps } from '../advice/shell-spelling.ts';
 import type { CommandContext } from '../context.ts';
-import { EXIT, type ExitCode } from '../exit-code.ts';
+import { type ExitCode, exitCodeOf } from '../exit-code.ts';
 import { addCommand } from '../help.ts';
 import { expandFiles, globMatcher } from '../input/expand-files.ts';
 import { STANDARD_INPUT } from '../input/read-input.ts';
@@ -156,7 +156,6 @@ async function interpret(
     const result = await writeOutputFiles(outcome.value as ToolReport, diagrams, cli);
     const tool = await cli.findTool('interpret_logs');
     assertValidResult(tool, withoutAnswer(result), result.reproduce === undefined);
-    const report = result as unknown as LogReport;
     const page = pageFor(terminal.out, terminal.environment);
     const shown = withCallsAsSteps(
       withoutAnswer(spellForShell(result, cli.runningCommand())),
@@ -166,8 +165,7 @@ async function interpret(
       query === undefined ? renderDiagnosis(shown, flags, page) : joinSections(logQuerySections(shown, page));
     const text = json === true ? `${JSON.stringify(await limitedResult(cli, tool, input, result))}\n` : forPeople;
     terminal.out.write(text.replaceAll(`${spool}${sep}`, ''));
-    if (query === undefined) return exitCodeFor(report);
-    return report.complete === false ? EXIT.unknown : EXIT.done;
+    return exitCodeOf({ ok: true, value: result }, tool.name);
   } finally {
     await executor.close();
   }
@@ -256,12 +254,4 @@ function failOnNode(text: string, expected: string): never {
     expected,
     nextStep: "For example: quorate logs examples/etcd --node paris='**/n1.log'",
   });
-}
-
-/** Planned maintenance does not count as a failure. */
-const HEALTHY_MODES: ReadonlySet<string | undefined> = new Set(['healthy', 'planned_restart', 'leadership_transfer']);
-
-function exitCodeFor({ findings: [first] }: LogReport): ExitCode {
-  if (first?.mode === 'insufficient_evidence') return EXIT.unknown;
-  return HEALTHY_MODES.has(first?.mode) ? EXIT.done : EXIT.violated;
 }

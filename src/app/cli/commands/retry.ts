@@ -3,15 +3,14 @@ import { statSync } from 'node:fs';
 import { type Command, Option } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
-import type { Input } from '../advice/shell-command.ts';
 import type { CommandContext } from '../context.ts';
-import { EXIT, type ExitCode } from '../exit-code.ts';
+import type { ExitCode } from '../exit-code.ts';
 import { addCommand, DETAILED, type Examples } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
 import { isAssignment, plainOperands } from '../input/operands.ts';
 import { repeatable } from '../input/repeatable.ts';
-import { isWithheld, printRetryResult } from '../screens/print-retry.ts';
+import { printRetryResult } from '../screens/print-retry.ts';
 import { createOutFolder, writeToFolder } from './out-folder.ts';
 import { writeOutputFiles } from './output-files.ts';
 import { pictureFiles, requestFiles } from './picture-files.ts';
@@ -63,7 +62,7 @@ export function addRetryCommand(program: Command, cli: CommandContext): void {
       'With one target, standard output has only the configuration, and the report goes to standard error. ' +
       'If your values admit no safe settings, there is no configuration, and the report says which value to change. ' +
       'A duration may have a unit, as in 2s. `quorate tools generate_retry_config` lists the other input fields.\n\n' +
-      'Exit codes: 0 done, even with warnings, 1 no configuration for the target, 2 bad input, 70 internal error.',
+      'Exit codes: 0 done, 1 the settings do harm or none are returned, 2 bad input, 70 internal error.',
     examples: EXAMPLES,
   })
     .argument('[operation]', 'the request or method to retry, e.g. "POST /payouts" or shop.Payments/Charge')
@@ -120,17 +119,14 @@ async function generate(cli: CommandContext, operands: readonly string[], flags:
   const files = pictureFiles(tool, flags);
   const input = requestFiles(applyAssignments({}, assignments, inputSchemaOf(tool)), files);
   if (out !== undefined) await createOutFolder(out);
-  let lacksConfiguration = false;
-  const exitCode = await runCall(cli, tool, input, {
+  return runCall(cli, tool, input, {
     json: flags.json === true,
     print: printRetryResult,
     postProcess: async (result) => {
-      lacksConfiguration = isWithheld(input as Input, result);
       const rest = await writeOutputFiles(result, files, cli);
       return out === undefined ? rest : writeToFolder(out, rest, cli);
     },
   });
-  return lacksConfiguration ? EXIT.violated : exitCode;
 }
 
 function isFile(path: string): boolean {

@@ -90,7 +90,7 @@ export async function runCall(
       );
     else await print(cli, tool, input as Input, value);
     if (interruption?.aborted === true) terminal.err.write(describeInterrupt(value, tool, cli));
-    return exitCodeOf({ ok: true, value });
+    return exitCodeOf({ ok: true, value }, name);
   } finally {
     await executor.close();
   }

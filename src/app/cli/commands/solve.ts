@@ -31,7 +31,7 @@ export function addSolveCommand(program: Command, cli: CommandContext): void {
     summary: 'recommend a protocol and settings, with failure scenarios and evidence',
     description:
       'Recommends a protocol for a distributed-systems problem, with its settings, a correctness argument and failure scenarios.\n\n' +
-      'Exit codes: 0 solved, 2 bad input or a problem that no protocol can solve, 70 internal error.',
+      'Exit codes: 0 solved, 1 the design does not meet a requirement, 2 bad input or a problem that no protocol can solve, 3 not modeled or undecided, 70 internal error.',
     examples: [
       ['quorate solve consensus --nodes 5 --failures 2', 'crash-tolerant consensus'],
       ['quorate solve consensus --nodes 7 --failures 2 --byzantine --latency-ms 20', 'Byzantine fault tolerance'],

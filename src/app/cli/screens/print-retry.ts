@@ -10,7 +10,7 @@ import { wrapText } from '../render/wrap.ts';
 import { printResult } from './print-result.ts';
 
 /** The caller named a target, but its arguments admit no settings. */
-export function isWithheld(input: Input, report: ToolReport): boolean {
+function isWithheld(input: Input, report: ToolReport): boolean {
   const { policy, configs } = report as Partial<RetryReport>;
   return input.targets !== undefined && policy === undefined && configs?.length === 0;
 }

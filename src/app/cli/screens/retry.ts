@@ -4,13 +4,24 @@ import { capitalize } from '../../../kernel/format.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
 export function retryOverview(brief: ToolResult, { configs, warnings, amplification }: RetryReport): ToolResult {
-  const { summary, policy, idempotency, configs: _, warnings: __, amplification: ___, ...figures } = brief;
+  const {
+    summary,
+    verdict,
+    basis: _basis,
+    policy,
+    idempotency,
+    configs: _,
+    warnings: __,
+    amplification: ___,
+    ...figures
+  } = brief;
   const { key, window_s } = idempotency as Partial<RetryReport['idempotency']>;
   const prefix = (target: string): string => (configs.length > 1 ? `${target}: ` : '');
   // The only configuration has already been printed, so it has no content here.
   const files = configs.filter(({ content }) => content !== undefined);
   return {
     summary,
+    verdict,
     policy,
     configs: files.map(({ target, content, validated_by }) => ({ target, validated_by, content })),
     warnings: [

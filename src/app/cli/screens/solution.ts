@@ -9,10 +9,11 @@ interface FailureScenario {
 
 export function solutionOverview(brief: ToolResult, result: ToolResult): ToolResult {
   const isDeclined = result.configuration === undefined;
-  if (isDeclined) return { summary: brief.summary, next_steps: result.next_steps };
+  if (isDeclined) return { summary: brief.summary, verdict: brief.verdict, next_steps: result.next_steps };
   const scenarios = result.failure_scenarios as readonly FailureScenario[];
   return {
     summary: brief.summary,
+    verdict: brief.verdict,
     protocol: brief.protocol,
     implementations: result.implementations,
     configuration: brief.configuration,

@@ -1,4 +1,3 @@
-import { fact } from '../../../kernel/fact.ts';
 import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import { configuration } from './configuration.ts';
@@ -11,12 +10,4 @@ export const cloudnativePg: Product = {
   replication,
   qualifiers: { all: `postgresql streaming ${PRIMARY_REPLICA}` },
   manages: 'postgresql',
-  timeoutGuides: [
-    {
-      fact: fact(
-        'https://cloudnative-pg.io/documentation/current/failover/',
-        'CloudNativePG fails over when the primary has been unhealthy for .spec.failoverDelay (0 s).',
-      ),
-    },
-  ],
 };
