@@ -1,5 +1,5 @@
 /** Runs the current build on a copy of the files that an earlier version stored. */
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,6 +12,7 @@ export const TESTDATA = fileURLToPath(new URL('testdata', import.meta.url));
 export interface Fixture {
   readonly pathOf: (path: string) => string;
   readonly read: (path: string) => string;
+  readonly run: (command: string, variables?: Variables) => Promise<SpawnSyncReturns<string>>;
   /** Returns each line of the output of `--json`. */
   readonly lines: (command: string, variables?: Variables) => Promise<Report[]>;
   readonly quorate: (command: string, variables?: Variables) => Promise<Report>;
@@ -31,10 +32,14 @@ export function openFixture(name: string): Fixture {
   symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(root, 'node_modules'));
   const state = existsSync(pathOf('state')) ? pathOf('state') : join(root, 'state');
 
-  async function lines(command: string, variables: Variables = {}): Promise<Report[]> {
-    const args = [join(await builtProgram(), 'quorate.mjs'), ...command.split(' '), '--json'];
+  async function run(command: string, variables: Variables = {}): Promise<SpawnSyncReturns<string>> {
+    const args = [join(await builtProgram(), 'quorate.mjs'), ...command.split(' ')];
     const env = { ...process.env, QUORATE_STATE_DIR: state, ...variables };
-    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: pathOf('.'), env, encoding: 'utf8' });
+    return spawnSync(process.execPath, args, { cwd: pathOf('.'), env, encoding: 'utf8' });
+  }
+
+  async function lines(command: string, variables?: Variables): Promise<Report[]> {
+    const { stdout, stderr } = await run(`${command} --json`, variables);
     expect(stdout, stderr).not.toBe('');
     return stdout
       .trim()
@@ -44,6 +49,7 @@ export function openFixture(name: string): Fixture {
   return {
     pathOf,
     read: (path) => readFileSync(pathOf(path), 'utf8'),
+    run,
     lines,
     quorate: async (command, variables) => (await lines(command, variables))[0],
   };
