@@ -6,11 +6,12 @@
  * The history is split into independent partitions. Each is checked by a polynomial fast path if its precondition
  * holds, and otherwise by two interleaved searches. The general problem is NP-complete (P. Gibbons, E. Korach, SIAM J.
  * Comput. 26(4), 1997), so the searches have step and memory limits. If a partition exceeds them, the verdict is
- * unknown unless another partition is violated.
+ * unknown unless another partition is violated or a result is impossible in every order.
  */
 import { type Budget, type Progress, subBudget, withTimeReserve } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import { type ModelSpec, modelOf } from '../models/catalog.ts';
+import { findImpossibleResult } from '../models/impossible-result.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { findCulprit } from './culprit.ts';
 import { type DecidedPartition, type DovetailResult, dovetail, type UndecidedPartition } from './dovetail.ts';
@@ -112,8 +113,11 @@ export function checkLinearizability(
   if (last?.decision === 'violated') {
     return violated(partitionOf(last, unresolved), (share) => blameBySearch(last, model, bytesMax, share));
   }
-  if (result.decided.length < unresolved.length)
+  if (result.decided.length < unresolved.length) {
+    const found = firstImpossibleResult(unresolved, model);
+    if (found !== undefined) return violated(found.partition, () => found.blame);
     return toResult('unknown', { unknown: describeUnknown(result, unresolved, budget) });
+  }
   const linearizations = linearize ? linearizationsOf(partitions, model, budget) : undefined;
   return toResult('holds', linearizations && { linearizations });
 }
@@ -158,6 +162,18 @@ function blameBySearch(
     checkBySearch(prefix, model, bytesMax, budget),
   );
   return { culprit: culprit ?? suspect, isLocated: culprit !== undefined, conflict: undefined };
+}
+
+/** A search can reach its limit before it reaches a result that no order explains. */
+function firstImpossibleResult(
+  partitions: readonly Partition[],
+  model: Model,
+): { readonly partition: Partition; readonly blame: Blame } | undefined {
+  for (const partition of partitions) {
+    const culprit = findImpossibleResult(partition.actions, model);
+    if (culprit !== undefined) return { partition, blame: { culprit, isLocated: true, conflict: [culprit] } };
+  }
+  return undefined;
 }
 
 function describeUnknown(

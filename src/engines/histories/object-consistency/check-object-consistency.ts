@@ -8,6 +8,8 @@
  * and every model on other objects, requires a search for a legal order (`legal-order-search.ts`). Only linearizability
  * is checked per object, because no weaker model is local.
  *
+ * Above a size limit, linear scans still find violations (`register-suspects.ts`, `object-conflicts.ts`).
+ *
  * Causal models are decided only for reads and writes: for other objects it is unknown which update an operation
  * observed.
  */
@@ -61,8 +63,7 @@ export function checkObjectConsistency(history: History, options: ObjectCheckOpt
   const checkModel = (model: ObjectModel): ModelResult =>
     checker.check(model, model === consistency ? budget : subBudget(budget, SECONDARY_MODEL_STEPS));
   const results = new Map<ObjectModel, ModelResult>();
-  // Only a linearization can prove the requested model of an oversized history, so it gets the whole budget.
-  const linearizable = checker.isOversized ? checker.check('linearizable', budget) : checkModel('linearizable');
+  const linearizable = checker.isOversized ? checkOversized(checker, consistency, budget) : checkModel('linearizable');
   results.set('linearizable', hasRealTime ? linearizable : { verdict: 'unknown', reason: NO_REAL_TIME });
   // A linearization respects process order, so it proves sequential consistency even without real-time information.
   const sequential =
@@ -77,6 +78,17 @@ export function checkObjectConsistency(history: History, options: ObjectCheckOpt
     else if (!isRuledOut(model, results)) results.set(model, checkModel(model));
   }
   return conclude(consistency, results, budget);
+}
+
+/**
+ * Returns the result for linearizability. Only a linearization can prove the requested model, so its search gets the
+ * whole budget. The linear checks therefore run first, and their violation also rules out linearizability.
+ */
+function checkOversized(checker: ObjectChecker, consistency: ObjectModel, budget: Budget): ModelResult {
+  const refuted = checker.check(consistency, budget);
+  return refuted.verdict === 'violated' || consistency === 'linearizable'
+    ? refuted
+    : checker.check('linearizable', budget);
 }
 
 function isRuledOut(model: ObjectModel, results: ReadonlyMap<ObjectModel, ModelResult>): boolean {

@@ -1,5 +1,5 @@
 /** Checks one history against one consistency model at a time, and explains violations with a small counterexample. */
-import { type Budget, subBudget } from '../../../kernel/budget.ts';
+import { type Budget, stepBudget, subBudget } from '../../../kernel/budget.ts';
 import { minimize, minimizeViolation } from '../explanation/minimize-history.ts';
 import type { History, Operation } from '../history.ts';
 import type { CheckFunction } from '../linearizability/culprit.ts';
@@ -10,7 +10,8 @@ import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { explainConflict } from './explain-conflict.ts';
 import type { OrderProblem } from './legal-order-search.ts';
-import type { ObjectModel } from './object-models.ts';
+import { findObjectConflicts, type ObjectConflict } from './object-conflicts.ts';
+import { implies, type ObjectModel } from './object-models.ts';
 import {
   SEARCHED_VIEWS,
   type SearchedView,
@@ -19,6 +20,7 @@ import {
   viewsUnsupportedReason,
 } from './object-views.ts';
 import { checkRegisters, type RegisterConflict, unambiguousSources } from './reads-from-search.ts';
+import { suspectTables } from './register-suspects.ts';
 import { hasOnlyRegisters, type RegisterTable, registerTable } from './register-table.ts';
 import { findSequentialConflict, type ViewModel } from './register-views.ts';
 
@@ -35,37 +37,75 @@ const REGISTER_OPERATIONS_MAX = 2_000;
 export const OPERATIONS_MAX = 20_000;
 const STEPS_TO_EXPLAIN = 200_000;
 const STEPS_PER_CHECK = 10_000;
+/** A compare-and-set cannot read its own write, so three writes leave at least two candidates. */
+const WRITES_TO_SHOW_AMBIGUITY = 3;
 
 const LISTED_OPERATIONS_MAX = 8;
 const NO_SOURCES = 'the reads-from relation is known only for reads and writes of single registers';
 
 export class ObjectChecker {
-  /** True if the history has too many operations for every model except linearizability. */
+  /** True if the history has too many operations to prove a model other than linearizability. */
   readonly isOversized: boolean;
   private readonly history: History;
   private readonly spec: ModelSpec;
   private readonly model: Model;
   private readonly actions: readonly ActionEntry[];
+  private readonly hasOnlyRegisters: boolean;
   private readonly operationsMax: number;
-  /** Absent above the limit, where no check reads it. */
+  /** Absent above the limit. */
   private readonly table: RegisterTable | undefined;
+  private suspects: readonly RegisterTable[] | undefined;
+  private conflicts: readonly ObjectConflict[] | undefined;
 
   constructor(history: History, spec: ModelSpec) {
     this.history = history;
     this.spec = spec;
     this.model = modelOf(spec);
     this.actions = interpretAll(history.operations, this.model);
-    this.operationsMax = hasOnlyRegisters(this.actions, this.model) ? REGISTER_OPERATIONS_MAX : OPERATIONS_MAX;
+    this.hasOnlyRegisters = hasOnlyRegisters(this.actions, this.model);
+    this.operationsMax = this.hasOnlyRegisters ? REGISTER_OPERATIONS_MAX : OPERATIONS_MAX;
     this.isOversized = this.actions.length > this.operationsMax;
     this.table = this.isOversized ? undefined : registerTable(this.actions, this.model);
   }
 
   check(model: ObjectModel, budget: Budget): ModelResult {
     if (model === 'linearizable') return this.linearizable(budget);
+    const result = this.checkExactly(model, budget);
+    if (result.verdict !== 'unknown') return result;
+    return (this.isOversized ? this.refuteRegisters(model, budget) : undefined) ?? this.refuteObjects(model) ?? result;
+  }
+
+  private checkExactly(model: Exclude<ObjectModel, 'linearizable'>, budget: Budget): ModelResult {
     if (this.isOversized)
       return unknown(`${this.actions.length} operations are too many (at most ${this.operationsMax})`);
     if (model === 'sequential') return this.sequential(budget);
     return this.table === undefined ? this.views(model, budget) : this.registers(model, this.table, budget);
+  }
+
+  /** The first call scans the history with its budget, and later calls use that scan. */
+  private refuteRegisters(model: Exclude<ObjectModel, 'linearizable'>, budget: Budget): ModelResult | undefined {
+    if (this.suspects === undefined) {
+      const table = registerTable(this.actions, this.model, WRITES_TO_SHOW_AMBIGUITY);
+      this.suspects = table === undefined ? [] : suspectTables(table, budget);
+    }
+    for (const part of this.suspects) {
+      const conflict = conflictIn(part, model);
+      if (conflict !== undefined) return this.toViolation(conflict, part);
+    }
+    return undefined;
+  }
+
+  private refuteObjects(model: ObjectModel): ModelResult | undefined {
+    // The checks of registers already find an unwritten value.
+    this.conflicts ??= this.hasOnlyRegisters ? [] : findObjectConflicts(this.actions, this.model);
+    const conflict = this.conflicts.find(({ violates }) => violates.some((weaker) => implies(model, weaker)));
+    return (
+      conflict &&
+      this.listedViolation(
+        conflict.headline,
+        conflict.entries.map(({ operation }) => operation),
+      )
+    );
   }
 
   private linearizable(budget: Budget): ModelResult {
@@ -86,7 +126,7 @@ export class ObjectChecker {
   /** Derives the forced orderings first: they refute quickly, and otherwise constrain the search. */
   private sequential(budget: Budget): ModelResult {
     const { table, actions, model } = this;
-    const order = table && this.forcedOrder(table);
+    const order = table && forcedOrder(table);
     if (order !== undefined && 'conflict' in order) return this.toViolation(order.conflict, table as RegisterTable);
     const pairs = order?.pairs ?? [];
     const result = searchSequentialOrder(actions, model, pairs, budget);
@@ -100,15 +140,6 @@ export class ObjectChecker {
       budget,
       'no order of these operations respects the order within each process',
     );
-  }
-
-  private forcedOrder(table: RegisterTable): { conflict: RegisterConflict } | { pairs: OrderProblem['pairs'] } {
-    const { sources, unwritten } = unambiguousSources(table);
-    const common = { process: 0, sources, isOnlyChoice: true };
-    if (unwritten !== undefined) return { conflict: { kind: 'unwritten', read: unwritten, ...common } };
-    const result = findSequentialConflict(table, sources);
-    if ('kind' in result) return { conflict: { ...result, ...common } };
-    return { pairs: result.edges.map(({ from, to }) => [from, to]) };
   }
 
   private registers(viewModel: ViewModel, table: RegisterTable, budget: Budget): ModelResult {
@@ -146,9 +177,13 @@ export class ObjectChecker {
     budget: Budget,
     headline: string,
   ): ModelResult {
+    const { operations } = minimize(actions, undefined, this.model, check, subBudget(budget, STEPS_TO_EXPLAIN));
+    return this.listedViolation(headline, operations);
+  }
+
+  private listedViolation(headline: string, operations: readonly Operation[]): ModelResult {
     const { model } = this;
     const labels = sourceLabels(this.history);
-    const { operations } = minimize(actions, undefined, model, check, subBudget(budget, STEPS_TO_EXPLAIN));
     const descriptions = interpretAll(operations, model)
       .slice(0, LISTED_OPERATIONS_MAX)
       .map(
@@ -163,6 +198,22 @@ export class ObjectChecker {
       operations,
     };
   }
+}
+
+function forcedOrder(table: RegisterTable): { conflict: RegisterConflict } | { pairs: OrderProblem['pairs'] } {
+  const { sources, unwritten } = unambiguousSources(table);
+  const common = { process: 0, sources, isOnlyChoice: true };
+  if (unwritten !== undefined) return { conflict: { kind: 'unwritten', read: unwritten, ...common } };
+  const result = findSequentialConflict(table, sources);
+  if ('kind' in result) return { conflict: { ...result, ...common } };
+  return { pairs: result.edges.map(({ from, to }) => [from, to]) };
+}
+
+/** Each read of `part` has at most one candidate write, so no search is needed. */
+function conflictIn(part: RegisterTable, model: Exclude<ObjectModel, 'linearizable'>): RegisterConflict | undefined {
+  if (model !== 'sequential') return checkRegisters(model, part, stepBudget(STEPS_TO_EXPLAIN)).conflict;
+  const order = forcedOrder(part);
+  return 'conflict' in order ? order.conflict : undefined;
 }
 
 function unknown(reason = ''): ModelResult {

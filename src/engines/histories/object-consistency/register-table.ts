@@ -43,8 +43,15 @@ export function hasOnlyRegisters(actions: readonly ActionEntry[], model: Model):
   return actions.every(({ action }) => accessOf(action, model) !== undefined);
 }
 
-/** Undefined unless `hasOnlyRegisters`. The size is quadratic in the number of operations with the same value. */
-export function registerTable(actions: readonly ActionEntry[], model: Model): RegisterTable | undefined {
+/**
+ * Undefined unless `hasOnlyRegisters`. The size is quadratic in the number of operations with the same value, unless
+ * `writesMax` limits the candidate writes of a read.
+ */
+export function registerTable(
+  actions: readonly ActionEntry[],
+  model: Model,
+  writesMax = Infinity,
+): RegisterTable | undefined {
   const accesses = actions.map(({ action }) => accessOf(action, model));
   if (accesses.includes(undefined)) return undefined;
   const registerAccesses = accesses as readonly Access[];
@@ -61,7 +68,7 @@ export function registerTable(actions: readonly ActionEntry[], model: Model): Re
       register: registers[index] as number,
       key,
       isWrite: written !== undefined,
-      sources: sources && plausibleFirst(sources, index, actions, model),
+      sources: sources && plausibleFirst(sources.slice(0, writesMax), index, actions, model),
     };
   });
   return {
@@ -113,7 +120,7 @@ function plausibleFirst(
 }
 
 /** Maps each name to a dense id, in order of first appearance. */
-function internAll(names: readonly unknown[]): readonly number[] {
+export function internAll(names: readonly unknown[]): readonly number[] {
   const ids = new Map([...new Set(names)].map((name, id) => [name, id]));
   return names.map((name) => ids.get(name) as number);
 }

@@ -202,10 +202,14 @@ function conclude(
   const ruledOut = types.flatMap((type) => (type === 'no-commit-order' ? [] : modelsForbidding(type)));
   let verdict: 'holds' | 'violated' | 'unknown' = 'violated';
   if (forbidden.length === 0) {
-    verdict =
-      unknownReasons.size > 0 ? 'unknown' : decide(ruleOf(model, options), observations, graph, unknownReasons, budget);
+    const rule = ruleOf(model, options);
+    verdict = unknownReasons.size > 0 ? 'unknown' : decide(rule, observations, graph, unknownReasons, budget);
     if (verdict === 'holds') for (const caveat of observations.caveats) unknownReasons.add(caveat);
     if (verdict === 'holds' && unknownReasons.size > 0) verdict = 'unknown';
+    if (verdict === 'unknown' && budget.exhausted === undefined) {
+      const weaker = polynomialRuleOf(rule, model);
+      if (decide(weaker, observations, graph, new Set(), budget) === 'violated') verdict = 'violated';
+    }
     if (verdict === 'violated') {
       forbidden.push('no-commit-order');
       ruledOut.push(model);
@@ -233,6 +237,12 @@ function ruleOf(model: DecidedModel, { definitions }: TransactionCheckOptions): 
     if (model === 'read-committed' || model === 'read-atomic') return visibilityRule(model, true);
   }
   return RULES[model];
+}
+
+/** The strongest rule that `rule` implies and that needs no search. It can refute a history above a size limit. */
+function polynomialRuleOf(rule: Rule, model: DecidedModel): Rule {
+  if (rule.kind !== 'commit-order') return rule;
+  return implies(model, 'causal') ? RULES.causal : RULES['read-atomic'];
 }
 
 function isForbidden(model: DecidedModel, type: AnomalyType): boolean {

@@ -11,6 +11,7 @@ import { identityOf, isList } from '../values.ts';
 import { type AnomalyLog, logKeyAnomaly, newLog, show } from './anomaly.ts';
 import { EdgeList, RW, WR, WW } from './edge-list.ts';
 import { INITIAL, type Observations } from './observations.ts';
+import { addOverwriteEdges } from './overwrite-edges.ts';
 import { FAILED, OK, READ, type TransactionTable, versionsByKey, writtenValue } from './transaction-table.ts';
 
 /** The list reads, ordered by transaction. */
@@ -37,8 +38,6 @@ interface VersionOrder {
 }
 
 const NO_VERSION = -1;
-/** Maximum number of edges from the readers of a key's last version to its unread appends. */
-const TAIL_EDGES_MAX = 1 << 20;
 const EMPTY: readonly Value[] = [];
 
 interface Context {
@@ -368,15 +367,12 @@ function linkUnread(
     if (unread.length === 0) continue;
     const tail = tails[key] ?? [];
     const last = order === undefined || order.last < 0 ? -1 : writerAt(context, order.versions, order.last);
-    if (unread.length * tail.length > TAIL_EDGES_MAX) {
-      context.caveats.add(`${unread.length} appends to key ${show(table.keys[key] ?? null)} were never read`);
-      continue;
-    }
     for (const version of unread) {
       const writer = table.versionWriter[version] as number;
       if (last >= 0 && last !== writer) edges.add(last, writer, WW, version);
-      for (const reader of tail) if (reader !== writer) edges.add(reader, writer, RW, version);
     }
+    if (!addOverwriteEdges(table, edges, tail, unread))
+      context.caveats.add(`${unread.length} appends to key ${show(table.keys[key] ?? null)} were never read`);
   }
 }
 

@@ -7,9 +7,10 @@
 import type { Value } from '../history.ts';
 import { identityOf } from '../values.ts';
 import { type AnomalyLog, logKeyAnomaly, newLog, show } from './anomaly.ts';
-import { EdgeList, RW, rowsOf, WR, WW } from './edge-list.ts';
+import { EdgeList, rowsOf, WR, WW } from './edge-list.ts';
 import { leftOverVersions } from './left-over.ts';
 import { INITIAL, type Observations } from './observations.ts';
+import { addOverwriteEdges } from './overwrite-edges.ts';
 import { addKeyOrders } from './register-key-orders.ts';
 import type { RegisterOptions } from './register-options.ts';
 import { strongComponents } from './strong-components.ts';
@@ -30,9 +31,6 @@ interface Context {
   /** Computed at the first read of a failed write. */
   leftOver?: ReadonlySet<number>;
 }
-
-/** Maximum number of edges from the readers of one version to later writers. */
-const EDGES_PER_VERSION_MAX = 1 << 20;
 
 export function observeRegisters(table: TransactionTable, options: RegisterOptions): Observations {
   const committed = table.outcome.map((outcome) => (outcome === OK ? 1 : 0));
@@ -171,16 +169,10 @@ function addOverwrites(
   readers: readonly number[],
   versions: ArrayLike<number> & Iterable<number>,
 ): void {
-  if (readers.length * versions.length > EDGES_PER_VERSION_MAX) {
-    context.caveats.add(
-      `key ${show(context.table.keys[key] ?? null)}: ${readers.length} reads and ${versions.length} writes produce too many edges`,
-    );
-    return;
-  }
-  for (const version of versions) {
-    const writer = context.table.versionWriter[version] as number;
-    for (const reader of readers) if (reader !== writer) context.edges.add(reader, writer, RW, version);
-  }
+  if (addOverwriteEdges(context.table, context.edges, readers, versions)) return;
+  context.caveats.add(
+    `key ${show(context.table.keys[key] ?? null)}: ${readers.length} reads and ${versions.length} writes produce too many edges`,
+  );
 }
 
 /**

@@ -60,10 +60,13 @@ export function checkVisibility(
   if (before.cyclic.length > 0) return { verdict: 'violated', edges: context.forced, components: before, causes: [] };
   const failure = addForcedEdges(context, axiom, withSessions, before);
   if (context.stale !== undefined) return { verdict: 'violated', causes: [], stale: context.stale };
-  if (failure !== undefined) return { verdict: 'unknown', causes: [], unknownBecause: failure };
+  // A cycle among some of the edges is a violation too.
   const components = strongComponents(context.forced, rowsOf(context.forced, table.size, ~0));
-  if (components.cyclic.length === 0) return { verdict: 'holds', causes: [] };
-  return { verdict: 'violated', edges: context.forced, components, causes: context.causes };
+  if (components.cyclic.length > 0)
+    return { verdict: 'violated', edges: context.forced, components, causes: context.causes };
+  return failure === undefined
+    ? { verdict: 'holds', causes: [] }
+    : { verdict: 'unknown', causes: [], unknownBecause: failure };
 }
 
 function addForcedEdges(
@@ -202,8 +205,11 @@ function forceCausal(context: Context, order: Components): string | undefined {
   const { table, committed, readKey } = context.observations;
   const sessions = sessionsOf(context.observations).filter((session) => session.length > 0);
   const width = sessions.length;
-  if (table.size * width > CLOCK_ENTRIES_MAX)
+  if (table.size * width > CLOCK_ENTRIES_MAX) {
+    // Causal consistency implies read atomic, which needs no clocks.
+    addForcedEdges(context, 'read-atomic', true, order);
     return `${table.size} transactions in ${width} sessions are too many for vector clocks`;
+  }
   const sessionOf = new Int32Array(table.size).fill(-1);
   const positionOf = new Int32Array(table.size);
   sessions.forEach((session, s) => {
