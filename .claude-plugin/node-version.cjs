@@ -7,9 +7,12 @@ const { engines } = require('../package.json');
 const EXIT_BAD_INPUT = 2;
 const JSON_RPC_INTERNAL_ERROR = -32603;
 
-/** For programs. On an unsupported version, it reports the error, sets the exit code and returns false. */
-exports.checkNodeVersion = () => {
-  const message = versionError();
+/**
+ * For programs. On an unsupported version, it reports the error, sets the exit code and returns false. Only the Desktop
+ * bundle passes another `range`.
+ */
+exports.checkNodeVersion = (range = engines.node) => {
+  const message = versionError(range);
   if (message === undefined) return true;
   process.stderr.write(`${message}\n`);
   process.exitCode = EXIT_BAD_INPUT;
@@ -19,13 +22,13 @@ exports.checkNodeVersion = () => {
 
 /** For the library, which must not print or exit. */
 exports.assertNodeVersion = () => {
-  const message = versionError();
+  const message = versionError(engines.node);
   if (message !== undefined) throw new Error(message);
 };
 
-function versionError() {
-  const required = engines.node.replace('>=', '');
-  if (Number.parseInt(process.versions.node, 10) >= Number(required)) return undefined;
+function versionError(range) {
+  const required = Number.parseInt(range.replace('>=', ''), 10);
+  if (Number.parseInt(process.versions.node, 10) >= required) return undefined;
   return (
     `host/unfit_program: quorate needs Node ${required} or newer, but ${process.execPath} is Node ${process.versions.node}\n` +
     'Next: Install a current version from https://nodejs.org, and put it first on the PATH. Then restart the shell or application that starts quorate.'

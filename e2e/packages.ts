@@ -1,6 +1,6 @@
 /**
- * Checks the distribution formats: npm installs from Git and from the tarball, the Claude Desktop bundle packs, and
- * `server.json` satisfies the MCP registry's schema.
+ * Checks the distribution formats: npm installs from Git and from the tarball, the Claude Desktop bundle packs and
+ * runs on Node 24, and `server.json` satisfies the MCP registry's schema.
  */
 
 import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
@@ -9,6 +9,7 @@ import { Ajv } from 'ajv';
 import { z } from 'zod';
 import { NOTICES_FILE } from '../scripts/build/third-party-notices.ts';
 import { type Check, type CheckContext, expectThat } from './check.ts';
+import { checkOnDesktopNode } from './desktop-node.ts';
 import { followReadme } from './readme.ts';
 import { type ProgramOptions, runToSuccess } from './run-program.ts';
 
@@ -19,6 +20,13 @@ const npmPackage = z.looseObject({ mcpName: z.string(), version: z.string() });
 
 export function packageChecks({ root, scratch, env }: CheckContext): readonly Check[] {
   const readJson = (path: string): unknown => JSON.parse(readFileSync(join(root, path), 'utf8'));
+  const mcpb = (...args: string[]): Promise<unknown> =>
+    runToSuccess(join(root, 'e2e/clients/node_modules/.bin/mcpb'), args, { cwd: scratch, env });
+  const packBundle = async (): Promise<string> => {
+    const packed = join(scratch, 'quorate.mcpb');
+    await mcpb('pack', join(root, 'dist/mcpb'), packed);
+    return packed;
+  };
   return [
     {
       name: 'npm: the program installs from Git',
@@ -44,12 +52,17 @@ export function packageChecks({ root, scratch, env }: CheckContext): readonly Ch
     {
       name: 'mcpb: the manifest is valid and the bundle packs',
       run: async () => {
-        const mcpb = join(root, 'e2e/clients/node_modules/.bin/mcpb');
-        const packed = join(scratch, 'quorate.mcpb');
         expectNotices(join(root, 'dist/mcpb'));
-        await runToSuccess(mcpb, ['validate', join(root, 'dist/mcpb/manifest.json')], { cwd: scratch, env });
-        await runToSuccess(mcpb, ['pack', join(root, 'dist/mcpb'), packed], { cwd: scratch, env });
-        return `${Math.round(statSync(packed).size / 1024)} KiB`;
+        await mcpb('validate', join(root, 'dist/mcpb/manifest.json'));
+        return `${Math.round(statSync(await packBundle()).size / 1024)} KiB`;
+      },
+    },
+    {
+      name: "mcpb: on Node 24, the packed bundle answers each tool's first example as on the current Node",
+      run: async () => {
+        const bundle = join(scratch, 'unpacked');
+        await mcpb('unpack', await packBundle(), bundle);
+        return checkOnDesktopNode({ root, scratch, env }, bundle);
       },
     },
     {

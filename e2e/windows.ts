@@ -1,10 +1,11 @@
 /** Runs the Desktop bundle, the command line and the plugin's launcher on Windows Node under Wine. Linux is the oracle. */
 
 import { deepStrictEqual, match } from 'node:assert';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import packageJson from '../package.json' with { type: 'json' };
+import { bundleLaunch } from './bundle-launch.ts';
 import { type Check, type CheckContext, expectThat } from './check.ts';
 import { runToSuccess } from './run-program.ts';
 import type { Session } from './windows/mcp-host.ts';
@@ -153,23 +154,9 @@ async function checkLauncher({ root, wine, home }: Installation): Promise<string
 function callBundle(installation: Installation, system: System, calls: Session['calls']): Promise<Results> {
   const { wine, home, bundle, project } = installation;
   const native = system === 'windows' ? wine.windowsPath : String;
-  const settings: Record<string, readonly string[]> = {
-    __dirname: [bundle],
-    'user_config.folders': [join(home, 'unplugged'), join(home, 'logs')],
-    'user_config.run_folder': [project],
-  };
-  const expand = (text: string): string[] => {
-    const [, name, rest] = /^\$\{(.+)\}(.*)/.exec(text) ?? [];
-    return name === undefined ? [text] : (settings[name] ?? []).map((path) => `${native(path)}${rest}`);
-  };
-  const { args, env }: Omit<Session, 'calls'> = JSON.parse(readFileSync(join(bundle, 'manifest.json'), 'utf8')).server
-    .mcp_config;
-  const variables = Object.fromEntries(Object.entries(env).map(([name, value]) => [name, expand(value).join()]));
-  return runSession(installation, system, {
-    args: args.flatMap(expand),
-    env: { ...variables, USERPROFILE: native(home) },
-    calls,
-  });
+  const read = [join(home, 'unplugged'), join(home, 'logs')];
+  const { args, env } = bundleLaunch(bundle, { read, run: project }, native);
+  return runSession(installation, system, { args, env: { ...env, USERPROFILE: native(home) }, calls });
 }
 
 async function runSession({ wine, home, env }: Installation, system: System, session: Session): Promise<Results> {

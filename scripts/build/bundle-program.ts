@@ -32,7 +32,8 @@ export const BUNDLING = {
   bundle: true,
   minify: true,
   platform: 'node',
-  target: 'node26',
+  // The Desktop bundle has the same modules.
+  target: 'node24',
   format: 'esm',
   banner: { js: BANNER },
   legalComments: 'none',

@@ -3,7 +3,7 @@
  * `OLD_NODE` to the path of a real old Node.js to use that instead.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +11,9 @@ import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { transformSync } from 'esbuild';
 import { afterAll, describe, expect, test } from 'vitest';
+import { executableSource } from './entry-points.ts';
 import { LIBRARY_ENTRIES } from './library-files.ts';
+import { DESKTOP_NODE_RANGE } from './mcpb-manifest.ts';
 import { builtProgram } from './testdata/built-program.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -67,6 +69,17 @@ test.each([
   ['100.0.0', 0],
 ])('Node %s gives exit code %i', (version, status) => {
   expect(spawnSync(process.execPath, [program, '--version'], { env: fakeVersion(version) }).status).toBe(status);
+});
+
+test.each([
+  ['23.11.1', 2],
+  ['24.0.0', 0],
+])('the Desktop bundle on Node %s gives exit code %i', (version, status) => {
+  const server = mkdtempSync(join(clone, 'server-'));
+  symlinkSync(join(built, 'lib'), join(server, 'lib'));
+  writeFileSync(join(server, 'quorate.mjs'), executableSource(ROOT, DESKTOP_NODE_RANGE));
+  const args = [join(server, 'quorate.mjs'), '--version'];
+  expect(spawnSync(process.execPath, args, { env: fakeVersion(version) }).status).toBe(status);
 });
 
 test.each([

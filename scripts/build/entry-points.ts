@@ -11,10 +11,11 @@ export const VERSION_CHECK_FILE = 'assert-node-version.cjs';
 
 const RULE = './.claude-plugin/node-version.cjs';
 
-export function executableSource(root: string): string {
+/** `nodeRange` replaces the range in package.json. */
+export function executableSource(root: string, nodeRange?: string): string {
   const contents = `#!/usr/bin/env node
     import { checkNodeVersion } from '${RULE}';
-    if (checkNodeVersion()) import('./lib/${PROGRAM_MODULE}.mjs').then(({ startThread }) => startThread(import.meta.url));`;
+    if (checkNodeVersion(${JSON.stringify(nodeRange) ?? ''})) import('./lib/${PROGRAM_MODULE}.mjs').then(({ startThread }) => startThread(import.meta.url));`;
   // Without a static import or export, package linters take the file for CommonJS.
   return `${bundleForOldNode(root, contents, 'esm')}export {};\n`;
 }

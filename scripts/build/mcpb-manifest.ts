@@ -7,8 +7,10 @@ interface PackageMetadata {
   readonly description: string;
   readonly license: string;
   readonly keywords: readonly string[];
-  readonly engines: { readonly node: string };
 }
+
+/** Claude Desktop runs a bundle in its own Node, which comes from Electron. Electron 40 to 45 have Node 24. */
+export const DESKTOP_NODE_RANGE = '>=24.0.0';
 
 /** The host substitutes the placeholders, and expands the folder list into one argument per folder. */
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: placeholders of the format
@@ -74,6 +76,6 @@ export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry):
     prompts_generated: true,
     keywords: metadata.keywords,
     license: metadata.license,
-    compatibility: { platforms: ['darwin', 'win32', 'linux'], runtimes: { node: metadata.engines.node } },
+    compatibility: { platforms: ['darwin', 'win32', 'linux'], runtimes: { node: DESKTOP_NODE_RANGE } },
   };
 }

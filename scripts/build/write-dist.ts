@@ -13,7 +13,8 @@ import { join } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
 import { registry } from '../../tools/index.ts';
 import { bundleProgram } from './bundle-program.ts';
-import { mcpbManifest } from './mcpb-manifest.ts';
+import { executableSource } from './entry-points.ts';
+import { DESKTOP_NODE_RANGE, mcpbManifest } from './mcpb-manifest.ts';
 import { NOTICES_FILE } from './third-party-notices.ts';
 
 /** Returns a line that describes the result. */
@@ -21,7 +22,8 @@ export async function writeDist(root: string, dist: string): Promise<string> {
   const bytes = await bundleProgram(root, registry, dist);
   const server = join(dist, 'mcpb/server');
   const filter = (path: string): boolean => !/\.(?:cjs|[cm]ts)$/.test(path);
-  for (const path of ['quorate.mjs', 'lib']) cpSync(join(dist, path), join(server, path), { recursive: true, filter });
+  cpSync(join(dist, 'lib'), join(server, 'lib'), { recursive: true, filter });
+  writeFileSync(join(server, 'quorate.mjs'), executableSource(root, DESKTOP_NODE_RANGE), { mode: 0o755 });
   writeFileSync(join(dist, 'mcpb/manifest.json'), `${JSON.stringify(mcpbManifest(packageJson, registry), null, 2)}\n`);
   cpSync(join(root, 'LICENSE'), join(dist, 'mcpb/LICENSE'));
   cpSync(join(dist, NOTICES_FILE), join(dist, 'mcpb', NOTICES_FILE));

@@ -66,11 +66,9 @@ function availabilityOutcome(system: QuorumSystem, product: ProductModel, reques
   if (!reads || !writes)
     return { clause: `${reads ? 'writes' : writes ? 'reads' : 'reads and writes'} can stop`, passes: false };
   if (!hasCopy) return { clause: 'some data can lack an up-to-date copy', passes: false };
-  const survived = new Map<DomainKind, boolean>();
+  const survived: Partial<Record<DomainKind, boolean>> = {};
   const survives = (each: DomainKind): boolean =>
-    survived.getOrInsertComputed(each, () =>
-      survivesEach({ system, product }, states, domainsOf(each, system, request)),
-    );
+    (survived[each] ??= survivesEach({ system, product }, states, domainsOf(each, system, request)));
   const kinds = requiredKinds(request);
   const [kind] = kinds;
   const failures = requiredFailures(request);

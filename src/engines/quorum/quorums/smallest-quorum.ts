@@ -103,8 +103,9 @@ function firstOverlap(children: readonly Expression[]): readonly number[] {
   const owners = new Map<number, number>();
   for (const [index, child] of children.entries()) {
     for (const node of nodesOf(child)) {
-      const owner = owners.getOrInsert(node, index);
+      const owner = owners.get(node) ?? index;
       if (owner !== index) return [owner, index];
+      owners.set(node, index);
     }
   }
   return [];

@@ -7,6 +7,7 @@ import { isInside } from '../../files/is-inside.ts';
 import type { Build, Language, Launch } from '../language.ts';
 import { parseCommand } from './command.ts';
 import { isTypeScript, Resolver } from './loader/resolve.ts';
+import { olderNode } from './newer-builtins.ts';
 
 export interface JavaScriptBuild extends Build {
   /** The real path of the entry point. */
@@ -34,9 +35,10 @@ function prepare(launch: Launch): JavaScriptBuild | undefined {
   if (isConfined && !isInside(realpathSync(allowedDirectory), entry)) {
     throw new NotSimulatable(`the script ${parsed.script} is outside the allowed directory`);
   }
+  const version = olderNode();
   return {
     language: isTypeScript(entry) ? 'TypeScript' : 'JavaScript',
-    assumptions: ASSUMPTIONS,
+    assumptions: version === undefined ? ASSUMPTIONS : [...ASSUMPTIONS, `The program ran on Node ${version}.`],
     entry,
     argv: [process.execPath, script, ...parsed.args],
     directory,

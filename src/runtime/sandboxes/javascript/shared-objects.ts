@@ -33,7 +33,8 @@ export function watchSharedObjects(): () => string | undefined {
 
 function sharedObjects(): [string, object][] {
   const globals = [...SHARED_GLOBALS, 'Date', 'Buffer'].map((name) => [name, Reflect.get(globalThis, name)]);
-  const members = Object.entries({ Temporal, Intl }).flatMap(([name, namespace]) =>
+  // The Node of the Desktop bundle may have no Temporal.
+  const members = Object.entries({ Temporal: globalThis.Temporal ?? {}, Intl }).flatMap(([name, namespace]) =>
     Object.getOwnPropertyNames(namespace).map((key) => [`${name}.${key}`, Reflect.get(namespace, key)]),
   );
   return [...globals, ...members, ['EventEmitter', EventEmitter]]

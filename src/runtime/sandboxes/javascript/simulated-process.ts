@@ -16,6 +16,7 @@ import {
 } from '../../../kernel/sandbox.ts';
 import type { CompiledModule } from './loader/compiler.ts';
 import { ModuleNotFound, type ModuleRegistry } from './loader/registry.ts';
+import { missingBuiltin } from './newer-builtins.ts';
 import { installHooks, removeHooks } from './thread-hooks.ts';
 import { type QueuedTimer, TimerQueue } from './timer-queue.ts';
 
@@ -301,6 +302,8 @@ export class SimulatedProcess implements SandboxedNode {
     if (!this.isAlive) return;
     try {
       if (isImportFailure(error)) this.abort(new NotSimulatable(`an import failed: ${error.message}`));
+      const missing = missingBuiltin(error);
+      if (missing !== undefined) this.abort(new NotSimulatable(missing));
       this.events?.emit('uncaughtExceptionMonitor', error, origin);
       if (this.events?.emit('uncaughtException', error, origin) === true) return;
       this.writeLine(2, error instanceof Error ? inspect(error) : `Uncaught ${inspect(error)}`);

@@ -11,6 +11,7 @@ import { guardBuiltin } from './hook-guards.ts';
 import { createGlobalPrototype } from './lazy-properties.ts';
 import { Compiler } from './loader/compiler.ts';
 import { type Exports, ModuleRegistry } from './loader/registry.ts';
+import { missingBuiltin } from './newer-builtins.ts';
 
 /** The module need not have quorate installed beside it. */
 const PROVIDED: Readonly<Record<string, Exports>> = {
@@ -66,14 +67,14 @@ export function loadUserModule(
           throw error;
         },
       });
-      const exports = registry.run(entry) as Exports;
+      const exports = namingMissingBuiltin(() => registry.run(entry) as Exports);
       for (const file of compiler.paths()) ownInputs.add(file);
       return exports;
     },
     guarded: (iterationsMax, call) => {
       loops.reset(iterationsMax);
       yielded = undefined;
-      return call();
+      return namingMissingBuiltin(call);
     },
     placeOf: (error) => {
       const frames = [...String((error as Partial<Error> | undefined)?.stack).matchAll(STACK_FRAME)];
@@ -83,6 +84,16 @@ export function loadUserModule(
     },
     lastYield: () => yielded && `${basename(yielded[0])}:${yielded[1]}`,
   };
+}
+
+function namingMissingBuiltin<Result>(call: () => Result): Result {
+  try {
+    return call();
+  } catch (error) {
+    const message = missingBuiltin(error);
+    // The error keeps its stack, which locates the call.
+    throw message === undefined ? error : Object.assign(error as Error, { message });
+  }
 }
 
 function restrict(name: string, value: unknown, deterministicSources: string): unknown {
