@@ -79,8 +79,9 @@ describe('the result', () => {
   });
 
   it('is unknown when the budget runs out, with the cause and advice', () => {
-    const open = Array.from({ length: 14 }, (_, index): Call => [index, 'add', 2 ** index, null, index]);
-    const history = historyOf(...open, [20, 'read', null, 2 ** 15, 100, 101]);
+    // Only a search shows that even additions give no odd sum.
+    const open = Array.from({ length: 14 }, (_, index): Call => [index, 'add', 2 << index, null, index]);
+    const history = historyOf(...open, [20, 'read', null, 2 ** 14 + 1, 100, 101]);
     expect(check(history, { name: 'counter' }, 3000)).toMatchObject({
       verdict: 'unknown',
       unknown: {
@@ -94,8 +95,8 @@ describe('the result', () => {
   });
 
   it('is unknown when memory runs out', () => {
-    const open = Array.from({ length: 18 }, (_, index): Call => [index, 'add', 2 ** index, null, index]);
-    const history = historyOf(...open, [20, 'read', null, 2 ** 19, 100, 101]);
+    const open = Array.from({ length: 18 }, (_, index): Call => [index, 'add', 2 << index, null, index]);
+    const history = historyOf(...open, [20, 'read', null, 2 ** 18 + 1, 100, 101]);
     const result = checkLinearizability(history, { name: 'counter' }, { bytesMax: 1e6 }, stepBudget(1e8));
     expect(result).toMatchObject({ verdict: 'unknown', unknown: { cause: 'memory' } });
   });
