@@ -106,7 +106,9 @@ describe.each(registry.tools.map((tool) => [tool.name, tool] as const))('%s', (n
       if (result.failure !== undefined) continue;
       if (result.verdict === 'violated' || FAILURES[name]?.(result, request)) expect.soft(exitCode, json).not.toBe(0);
       counts.failures += Number(Boolean(FAILURES[name]?.(result, request)));
-      const isUnexercised = result.verdict === 'unknown' && Object.keys(result.exercised).length === 0;
+      // A specification that was only parsed has exercised nothing either, but was not declined.
+      const isUnexercised =
+        name !== 'check_specification' && result.verdict === 'unknown' && Object.keys(result.exercised).length === 0;
       if (!isUnexercised && !DECLINES[name]?.(request)) continue;
       counts.declines += 1;
       expect.soft([exitCode, computedFields(result)], json).toEqual([3, []]);
