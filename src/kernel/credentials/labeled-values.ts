@@ -1,118 +1,167 @@
-/** Masks the value that follows the name of a credential, in any of the notations that programs print. */
-import { AMBIGUOUS_WORD, CREDENTIAL_WORDS, isSecretName } from './names.ts';
-import { SECRET_MASK } from './secret-mask.ts';
+/** Masks every value below the name of a credential, at any depth and in any of the notations that programs print. */
+import { AMBIGUOUS_WORD, CREDENTIAL_WORDS, isCredentialName, isDescriptiveName, isSecretName } from './names.ts';
 import { looksRandom } from './tokens.ts';
+import {
+  AFTER_STRING,
+  maskValues,
+  matchAt,
+  type Nested,
+  NO_SECRET,
+  nestedValues,
+  OPENING_QUOTE,
+  QUOTE,
+  quotedValue,
+  type Value,
+} from './values.ts';
 
-const QUOTE = String.raw`\\*["']`;
+const Q = `(?:${QUOTE})?`;
+const otlpMember = (name: string): string => `"key":"${name}","value":`.replaceAll('"', () => QUOTE);
+const PAIR_NAME = `(?:name|key|header|field)${Q} ?[=:] ?${Q}`;
+/** Jaeger and others put a short member, such as the type, between a name and its value. */
+const PAIR_GAP = String.raw`${Q}(?:[,\s]|\\+n){1,40}(?:${QUOTE}\w{1,20}${QUOTE}: ?${Q}\w{1,20}${Q}, ?){0,2}?${Q}`;
 /** The text between a name and its value. */
 const SEPARATORS = [
   // `{"name":"X","value":"v"}`, and the same in YAML, XML and Go.
-  String.raw`(?<=(?:name|key)(?:${QUOTE})?[=:] ?(?:${QUOTE})?[\w.-]{1,80})(?:${QUOTE})?[,\s]{1,40}(?:${QUOTE})?value(?:${QUOTE})?[ \t]?[=:][ \t]?`,
-  String.raw`(?:${QUOTE})?\]?[ \t]{0,30}(?:=>|->|:=|[=:]|%3D|\\+u003d)[ \t]{0,3}(?:\[\]string\{|\[|Some\(|b(?=['"]))?`,
+  String.raw`(?<=${PAIR_NAME}[\w.-]{1,80})${PAIR_GAP}[a-z]{0,12}values?${Q}[ \t]?[=:][ \t]?`,
+  String.raw`${Q}\]?[ \t]{0,30}(?:=>|->|:=|[=:]|%3D|\\+u003d)[ \t]{0,3}(?:b(?=['"]))?`,
   // A pair or a list of arguments: `["X", "v"]`.
-  String.raw`(?<='[\w.-]{1,80})\\*',[ \t]?b?(?=\\*'[^']*'(?!:))|(?<="[\w.-]{1,80})\\*",[ \t]?(?=\\*"[^"]*"(?!:))`,
+  String.raw`(?<='[\w.-]{1,80})\\*',[ \t]?b?(?=\\*'[^']*'(?!:)|[[{])|(?<="[\w.-]{1,80})\\*",[ \t]?(?=\\*"(?:[^"\\]|\\+[^"\\])*\\*"(?!:)|[[{])`,
   String.raw`(?<=<[\w:.-]{1,80})(?: [^<>\n]{0,300})?>(?=[^<\s]{1,500}<\/)`,
   // A flag, a directive of Redis, or a name with an underscore, which is no word of a sentence.
-  String.raw`(?<=(?:^|[\s"'[(])(?:--?[\w.-]{1,60}|requirepass|masterauth|\w{1,40}_\w{1,40}))(?:${QUOTE})?[ \t]+(?!-)`,
+  String.raw`(?<=(?:^|[\s"'[(])(?:--?[\w.-]{1,60}|requirepass|masterauth|primaryauth|\w{1,40}_\w{1,40}))${Q}[ \t]+(?!-)`,
+  // The same in OTLP that a line quotes, which is not converted to plain values.
+  String.raw`(?<=stringValue${QUOTE}:${QUOTE}[\w.-]{1,80})${QUOTE}\}(?:,(?=\{${QUOTE}[a-z]+Value)|\},\{${otlpMember('value')})`,
+  // Zipkin's exporters join a list of arguments with commas.
+  String.raw`(?<=,--[\w.-]{1,60}),(?!-)`,
 ];
-/** A name that only contains a word, such as `SECRET_KEY_BASE` or `STRIPE_KEY`, is matched by the second group. */
+/** A flattened name has its path after the word: `credentials.db=…`, `"cookie.0":…`, `password[new]=…`. */
+const PATH = String.raw`(?:\.[\w-]{1,40}|\[\w{0,40}\]){1,12}(?=${QUOTE} ?:|=)`;
+/** A name that only contains a word, such as `SECRET_KEY_BASE` or `STRIPE_KEY`, is matched by the third group. */
 const LABEL = new RegExp(
-  String.raw`(?:(${CREDENTIAL_WORDS})\d{0,2}|((?:passw|secret|token|credential|_key|_salt|_pat\b)[\w.-]{0,40}))(?![\w.])(${SEPARATORS.join('|')})`,
+  String.raw`(?:(${CREDENTIAL_WORDS})\d{0,2}(${PATH})?|((?:passw|secret|token|credential|_key|_salt|_pat\b)[\w.-]{0,40}))(?![\w.])(${SEPARATORS.join('|')})`,
   'gi',
+);
+/** `{"value":"v","name":"X"}` */
+const LEADING_VALUE = new RegExp(`[{,] ?(${QUOTE})values?\\1: ?`, 'gi');
+const TRAILING_NAME = new RegExp(
+  String.raw`(?:${PAIR_GAP}${PAIR_NAME}|\},\{${otlpMember('(?:name|key)')}\{${QUOTE}stringValue${QUOTE}:${QUOTE})([\w.-]{1,80})`,
+  'iy',
 );
 const NAME_START = /[\w.-]{0,60}$/;
 const SCHEME = /(?:[Bb]earer|[Bb]asic|[Tt]oken|[A-Z][\w-]{1,20}) +(?=[^\s"'\\]{6})/y;
 /** An ampersand ends a value only before another parameter. A quotation mark or a line break in JSON always does. */
 const BARE_VALUE = /(?:[^\s"'\\&<]|'(?=\w)|&(?![\w.%[\]-]+=|&)|<(?!\/)|\\+(?![\\"nrt]))*/y;
 const HEADER_VALUE = /[^"\\\n]*/y;
-const REST_OF_STRING = /(?:[^"\\\n]|\\.|"(?![,:}\]]))*/y;
-const AFTER_STRING = /[,:] ?(?:\\*["'{[]|-?\d|true|false|null)|[}\]](?![^\s,}\]\\"])/y;
-const OPENING_QUOTE = /\\*["']/y;
-/** MySQL logs `using password: YES`. The others stand for a value: `$1`, `${NAME}`, `<nil>`, `[FILTERED]`. */
-export const NO_SECRET =
-  /^(?:|yes|no|true|false|null|nil|none|undefined|\[?(?:filtered|redacted|hidden)\]?|\*+|\?|%s|\$(?:\d{1,2}|\?|\{[^}]*\}?|\(.*)|<[a-z_ -]+>?)$/i;
-
-interface Secret {
-  readonly from: number;
-  readonly until: number;
-  /** The quotes that the mask needs to remain valid JSON. */
-  readonly quote: string;
-}
+/** An element of a list, such as `["A=b c"]`, has one variable or flag, whose value may contain spaces. */
+const ELEMENT_START = /[[,] ?(\\*["'])(?:[A-Z\d_]+|--[\w.-]+)=$/;
+const NUMBER = /^-?\d+(?:\.\d+)?$/;
+const WORDS = /^[A-Za-z][a-z]*(?:[ _.-][A-Za-z][a-z]*)*$|^[A-Z_]+$/;
 
 /** With `isStrict`, only a random value under an unambiguous name is masked. */
 export function maskLabeledValues(text: string, isStrict: boolean): string {
-  let masked = '';
-  let copied = 0;
-  for (const label of text.matchAll(LABEL)) {
-    const secret = label.index < copied ? undefined : valueAfter(label, text);
-    if (secret === undefined || !isSecret(label, text.slice(secret.from, secret.until), text, isStrict)) continue;
-    masked += text.slice(copied, secret.from) + secret.quote + SECRET_MASK + secret.quote;
-    copied = secret.until;
-  }
-  return masked + text.slice(copied);
+  const masked = maskValues(text, secretsAfterNames(text, isStrict));
+  return maskValues(masked, secretsBeforeNames(masked, isStrict));
 }
 
-function isSecret(label: RegExpExecArray, value: string, text: string, isStrict: boolean): boolean {
-  const { 0: whole, 1: word, 2: part = '', 3: separator = '', index } = label;
-  if (NO_SECRET.test(value)) return false;
-  const prefix = NAME_START.exec(text.slice(Math.max(0, index - 60), index))?.[0] ?? '';
-  const name = prefix + (word ?? part);
-  if (word === undefined) {
-    // Outside the environment, a key is usually that of a row or a cache.
-    const isNamed = !part.startsWith('_') || name === name.toUpperCase();
-    return (
-      isNamed && !/(?:_ID|[a-z]Id|[_.-]id|ARN|[Aa]rn)$/.test(name) && isSecretName(name) === true && looksRandom(value)
-    );
+interface Label {
+  /** The whole name, without `path`. */
+  readonly name: string;
+  /** The word with which the name ends. Undefined if the name only contains one. */
+  readonly word: string | undefined;
+  readonly path: string | undefined;
+  readonly separator: string;
+}
+
+function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
+  let maskedUntil = 0;
+  let scannedUntil = 0;
+  for (const { 0: whole, 1: word, 2: path, 3: part = '', 4: separator = '', index } of text.matchAll(LABEL)) {
+    if (index < maskedUntil) continue;
+    const prefix = NAME_START.exec(text.slice(Math.max(0, index - 60), index))?.[0] ?? '';
+    const label = { name: prefix + (word ?? part), word, path, separator };
+    if (word === undefined && !mayBeSecret(label.name, part)) continue;
+    const from = index + whole.length;
+    const keyQuote = /\\*["'](?=\}?\s*[:,]\s*$)/.exec(separator)?.[0] ?? '';
+    const nested = index < scannedUntil ? undefined : nestedValues(text, from, keyQuote);
+    scannedUntil = nested?.until ?? scannedUntil;
+    for (const value of nested?.scalars ?? scalarAfter(label, text, from, keyQuote)) {
+      const content = text.slice(value.from, value.until);
+      // A scalar with a name of its own is masked for that name too, even if the outer name is a weak sign.
+      const isNamed = !isStrict && isCredentialName(value.key ?? path ?? '') && !NUMBER.test(content);
+      if (NO_SECRET.test(content) || !(isNamed || isSecret(label, value, content, isStrict))) continue;
+      maskedUntil = value.until;
+      yield value;
+    }
   }
+}
+
+/** Outside the environment, a key is usually that of a row or a cache. */
+function mayBeSecret(name: string, part: string): boolean {
+  const isNamed = !part.startsWith('_') || name === name.toUpperCase();
+  return isNamed && !/(?:_ID|[a-z]Id|[_.-]id|ARN|[Aa]rn)$/.test(name) && isSecretName(name) === true;
+}
+
+function isSecret(label: Label, { isQuoted, key }: Value, value: string, isStrict: boolean): boolean {
+  const { name, word, path, separator } = label;
+  if (word === undefined) return looksRandom(value);
   if (name === 'PWD' && value.startsWith('/')) return false;
-  const isAmbiguous = AMBIGUOUS_WORD.test(word) && (/^-*$/.test(prefix) || /^token$/i.test(word));
+  const prefix = name.slice(0, -word.length);
+  const isPlural = /(?<!credential|pas)s$/i.test(word);
+  const isAmbiguous = isPlural || (AMBIGUOUS_WORD.test(word) && (/^-*$/.test(prefix) || /^token$/i.test(word)));
   if (isStrict) return looksRandom(value) && !(isAmbiguous && /^(?:fenc|lock|lease|page|$)/i.test(prefix));
-  const isQuoted = /["']/.test(text[index + whole.length] ?? '') || text[index + whole.length] === '\\';
+  // `tokens=12` is a count.
+  if (isPlural && NUMBER.test(value)) return false;
+  const isPlain = NUMBER.test(value) || WORDS.test(value);
+  // `auth.` and `token.` also start the names of ordinary settings.
+  if (path !== undefined && /^(?:auth|authorization|tokens?)$/i.test(word) && /^\.\D/.test(path))
+    return !isPlain && !/^\/|^https?:/.test(value) && !(isDescriptiveName(path) && !looksRandom(value));
+  const member = key ?? path;
+  if (member !== undefined) return !(isPlain && isDescriptiveName(member));
   const isWord = /^[A-Za-z][a-z]{0,14}:?$/.test(value);
   // Two quoted words are often a list of names, and a flag without a value is followed by any word.
-  if (/^\\*["'],\s?b?$/.test(separator) && !name.startsWith('-'))
-    return !/^[a-z][A-Za-z_]*$/.test(value) && !isAmbiguous;
-  if (/^\s+$/.test(separator) && !/^(?:--|requirepass$|masterauth$)/.test(name))
+  if (/^\\*["'],\s?b?$/.test(separator) && !name.startsWith('-')) {
+    const isName =
+      /^[a-z][A-Za-z_]*$/.test(value) ||
+      (isAmbiguous && (/^auth$/i.test(word) || value.length < 6 || NUMBER.test(value)));
+    return !isName || looksRandom(value);
+  }
+  if (/^\s+$/.test(separator) && !/^(?:--|requirepass$|(?:master|primary)auth$)/.test(name))
     return name.startsWith('-') ? !isWord : looksRandom(value);
   // A word continues a sentence, and a number is a fencing token or a position on a ring.
   return isQuoted || !isAmbiguous || !(/^-?\d+$/.test(value) || (isWord && !separator.includes('=')));
 }
 
-function valueAfter(label: RegExpExecArray, text: string): Secret | undefined {
-  const { 0: whole, 1: word = '', 3: separator = '' } = label;
-  const from = label.index + whole.length;
+function scalarAfter({ name, word = '', separator }: Label, text: string, from: number, keyQuote: string): Value[] {
   const quote = matchAt(OPENING_QUOTE, text, from);
-  const keyQuote = /\\*["'](?=\s*:\s*\[?$)/.exec(separator)?.[0] ?? '';
   // Unless it follows a key in the same quotes, a quote before punctuation ends the JSON string around the name.
   const endsString = quote !== keyQuote && matchAt(AFTER_STRING, text, from + quote.length) !== '';
-  if (quote !== '') return endsString ? undefined : quotedValue(text, from + quote.length, quote);
+  if (quote !== '') return endsString ? [] : [quotedValue(text, from + quote.length, quote)];
+  const [, elementQuote] = ELEMENT_START.exec(text.slice(Math.max(0, from - name.length - 20), from)) ?? [];
+  if (elementQuote !== undefined) return [{ ...quotedValue(text, from, elementQuote), isQuoted: false }];
   const isHeader = /^cookie$/i.test(word) && separator.startsWith(':');
   const scheme = /^(?:auth|authorization|token)$/i.test(word) ? matchAt(SCHEME, text, from) : '';
   const rest = matchAt(isHeader ? HEADER_VALUE : BARE_VALUE, text, from + scheme.length);
   // In `authorization: Denied because`, no scheme precedes a credential.
   const found = scheme !== '' && /^[a-z]{1,14}[,.:;]?$/.test(rest) ? scheme.trimEnd() : scheme + rest;
-  const value = keyQuote === '' ? found.replace(/[,;.)\]}]+$/, '') : found.replace(/[,}\]].*/, '');
-  // An object or a list has names of its own, but ODBC puts a password in braces.
-  if (/^[{[]/.test(value) && !(separator === '=' && /^\{[^:=]*\}/.test(found))) return undefined;
-  return { from, until: from + value.length, quote: keyQuote };
+  const value = keyQuote === '' ? found.replace(/[,;.)\]}]+$|,--.*/, '') : found.replace(/[,}\]].*/, '');
+  return /^[{[]/.test(value) ? [] : [{ from, until: from + value.length, isQuoted: false, quote: keyQuote }];
 }
 
-/** The closing quote is escaped as often as the opening one. Without it, the value ends with its line or JSON string. */
-function quotedValue(text: string, from: number, quote: string): Secret {
-  const end = from + matchAt(REST_OF_STRING, text, from).length;
-  let until = text.indexOf(quote, from);
-  while (until >= 0 && until < end && isEscaped(text, until, quote.length)) until = text.indexOf(quote, until + 1);
-  return { from, until: until < 0 || until > end ? end : until, quote: '' };
+function* secretsBeforeNames(text: string, isStrict: boolean): Generator<Value> {
+  for (const { 0: whole, 1: keyQuote = '', index } of text.matchAll(LEADING_VALUE)) {
+    const { scalars, until } = valuesAt(text, index + whole.length, keyQuote);
+    TRAILING_NAME.lastIndex = until;
+    // In a list of pairs, a closing brace separates a value from the name of the next pair.
+    if (!isCredentialName(TRAILING_NAME.exec(text)?.[1] ?? '')) continue;
+    for (const value of scalars) {
+      const content = text.slice(value.from, value.until);
+      if (!NO_SECRET.test(content) && (!isStrict || looksRandom(content))) yield value;
+    }
+  }
 }
 
-/** At the level of a quote with this length, one backslash takes that many characters. */
-function isEscaped(text: string, at: number, quoteLength: number): boolean {
-  let backslashes = 0;
-  while (text[at - backslashes - 1] === '\\') backslashes++;
-  return backslashes % (2 * quoteLength) !== 0;
-}
-
-function matchAt(pattern: RegExp, text: string, at: number): string {
-  pattern.lastIndex = at;
-  return pattern.exec(text)?.[0] ?? '';
+function valuesAt(text: string, from: number, quote: string): Nested {
+  if (!text.startsWith(quote, from)) return nestedValues(text, from, quote) ?? { scalars: [], until: from };
+  const value = quotedValue(text, from + quote.length, quote);
+  return { scalars: [value], until: value.until };
 }

@@ -17,6 +17,16 @@ test.each([
   ["ALTER ROLE app PASSWORD 'a b'", "ALTER ROLE app PASSWORD '***'"],
   ['run --password hunter --verbose', 'run --password *** --verbose'],
   ['got eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.c2ln back', 'got *** back'],
+  [
+    '{"auth":{"method":"basic","pin":1234,"v":["a",null]},"n":1}',
+    '{"auth":{"method":"basic","pin":"***","v":["***",null]},"n":1}',
+  ],
+  ['{"password":[\n  "a",\n  "b"\n],"n":1}', '{"password":[\n  "***",\n  "***"\n],"n":1}'],
+  ['password=[a1\nthe next record', 'password=[***\nthe next record'],
+  ['GET /a;jsessionid=a1?key=b&page=2 200', 'GET /a;jsessionid=***?key=***&page=2 200'],
+  ['{"db.query.text":"AUTH app swordfish"}', '{"db.query.text":"AUTH app ***"}'],
+  ['MIGRATE db2 6379 "" 0 5000 AUTH swordfish KEYS a', 'MIGRATE db2 6379 "" 0 5000 AUTH *** KEYS a'],
+  ['ACL SETUSER app on >swordfish ~cart:* +get', 'ACL SETUSER app on >*** ~cart:* +get'],
 ])('masks %s', (line, expected) => {
   expect(maskCredentials(line)).toBe(expected);
   expect(mayHaveCredential(line)).toBe(true);
@@ -44,6 +54,30 @@ test('masks a secret at every depth of JSON in JSON, which stays valid', async (
     expect(parsed).toEqual({ password: '***', user: 'ann' });
   });
   await fc.assert(property, { seed: 11, numRuns: 300 });
+});
+
+test('masks every scalar below a secret name, and nothing beside it', async () => {
+  const scalar = fc.stringMatching(/^[ -~]{0,12}$/).map((text) => `${text}hunter2`);
+  const { tree } = fc.letrec((tie) => ({
+    tree: fc.oneof(
+      { maxDepth: 5 },
+      scalar,
+      fc.array(tie('tree'), { maxLength: 3 }),
+      fc.dictionary(fc.constantFrom('a', 'value', 'name', 'x.y'), tie('tree'), { noNullPrototype: true }),
+    ),
+  }));
+  const name = fc.constantFrom('password', 'credentials', 'auth', 'token', 'set-cookie', 'api_keys');
+  await fc.assert(
+    fc.property(name, tree, fc.integer({ min: 0, max: 2 }), (key, value, depth) => {
+      let line = JSON.stringify({ [key]: value, user: 'ann' });
+      const expected = JSON.parse(line, (_, each) => (typeof each === 'string' && each !== 'ann' ? '***' : each));
+      for (let level = 0; level < depth; level++) line = JSON.stringify({ log: line });
+      let parsed = JSON.parse(maskCredentials(line));
+      for (let level = 0; level < depth; level++) parsed = JSON.parse(parsed.log);
+      expect(parsed).toEqual(expected);
+    }),
+    { seed: 13, numRuns: 1_000 },
+  );
 });
 
 test.each(SHAPES)('masks $line, also as a string in JSON', ({ line, secret }) => {
@@ -94,6 +128,17 @@ test.each([
   'the access_token expired, and api_key 12 was revoked',
   'invalid password value: too short',
   'update users set password = $1 where token = ?',
+  'AUTH failed',
+  'AUTH failed for user1 from 10.0.0.1:5000, and AUTH took 12ms',
+  'ERR AUTH <password> called without any password configured for the default user',
+  'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used',
+  'restarted auth auth-7d9f8c-x2x4z',
+  '{"msg":"AUTH","user":"ann1","services":["auth","cart2"],"db.statement":"auth [1 other arguments]"}',
+  'cache miss key=user:42 sid=3; session=7 sessionId=12',
+  'GET /cache?key=user:42&code=DE',
+  '{"gen_ai.usage.input_tokens":"12","gen_ai.token.type":"input","tokens":{"input":12}}',
+  'owns tokens: [-9223372036854775808, 42]',
+  'auth.go:12 failed to list secrets: forbidden, with -Djava.security.auth.login.config=/etc/jaas.conf',
 ])('keeps the ids and the words of %s', (line) => {
   expect(maskCredentials(line)).toBe(line);
 });

@@ -7,11 +7,13 @@ import { maskLabeledValues } from './labeled-values.ts';
 import { CREDENTIAL_WORDS } from './names.ts';
 import { maskAddresses, maskCommands, POSITION_HINT } from './positions.ts';
 import { maskKeyLines, maskPrivateKeys } from './private-keys.ts';
+import { maskRedisCommands } from './redis-commands.ts';
 import { SECRET_MASK } from './secret-mask.ts';
 import { replaceTokens } from './tokens.ts';
+import { maskUrlParameters, URL_PARAMETER_HINT } from './url-parameters.ts';
 
 const LOOKAHEAD = 1_000;
-const LABEL_HINT = new RegExp(`${CREDENTIAL_WORDS}|passw|_key|_salt|_pat\\b`, 'i');
+const LABEL_HINT = new RegExp(`${CREDENTIAL_WORDS}|passw|_key|_salt|_pat\\b|setuser|\\\\nauth`, 'i');
 
 /** For logs, the output of programs, and other text that quorate did not write. */
 export function maskCredentials(text: string): string {
@@ -36,12 +38,13 @@ function mask(text: string, isStrict: boolean): string {
   let masked = replaceTokens(text.includes('-----BEGIN ') ? maskPrivateKeys(text) : text, SECRET_MASK);
   const hasLabel = LABEL_HINT.test(masked);
   if (hasLabel || POSITION_HINT.test(masked)) masked = maskCommands(maskAddresses(masked), isStrict);
-  return hasLabel ? maskLabeledValues(masked, isStrict) : masked;
+  if (URL_PARAMETER_HINT.test(masked)) masked = maskUrlParameters(masked, isStrict);
+  return hasLabel ? maskLabeledValues(maskRedisCommands(masked, isStrict), isStrict) : masked;
 }
 
 /** Whether text with these words may have a credential, whatever its numbers are. */
 export function mayHaveCredential(text: string): boolean {
-  if (LABEL_HINT.test(text) || POSITION_HINT.test(text)) return true;
+  if (LABEL_HINT.test(text) || POSITION_HINT.test(text) || URL_PARAMETER_HINT.test(text)) return true;
   // Without a label or a position, a credential is a token or a key, and never a short word.
   return !/^[a-z -]{0,12}$/.test(text) && maskCredentials(text) !== text;
 }

@@ -2,22 +2,24 @@
 
 /** A name that ends with one of these labels a credential. These are sources of case-insensitive patterns. */
 export const CREDENTIAL_WORDS = [
-  'pass(?:word|wd|phrase|code)',
+  'pass(?:word|wd|phrase|code)(?:s|[_-]?(?:confirm(?:ation)?|hash))?',
   '(?:require|store|key|bind|db|ssh)pass',
-  'masterauth',
-  '(?<![a-z])(?:pwd|pw|pass|sig|auth)',
-  'secret',
-  'token',
+  '(?:master|primary)auth',
+  '(?<![a-z])(?:pwd|pw|pass|sig|auth|jwt)',
+  'secret(?:s|[_-]?(?:string|value))?',
+  'tokens?',
   'credentials?',
-  'cookie',
+  'cookies?',
+  // The session cookies of common frameworks. A plain session id may be that of ZooKeeper or Kafka.
+  'jsessionid|phpsessid|connect\\.sid|net_sessionid|x[_-]session[_-]id',
   'authorization',
   'signature',
   'user[_.-]info',
-  '(?:api|app|access|account|auth|client|secret|private|signing|encryption|license|master|shared|subscription)[_ .-]?key(?:-data)?',
+  '(?:api|app|access|account|auth|client|secret|private|signing|encryption|license|master|shared|subscription|session|functions)[_ .-]?key(?:s|-data)?',
 ].join('|');
 
 /** These words also occur in sentences, as in `invalid token: expired`, and name things that are not secret. */
-export const AMBIGUOUS_WORD = /^(?:pass|pw|sig|auth|secret|token|credentials?|cookie|authorization|signature)$/i;
+export const AMBIGUOUS_WORD = /^(?:pass|pw|sig|auth|jwt|secret|token|credentials?|cookie|authorization|signature)$/i;
 
 const CREDENTIAL_NAME = new RegExp(`(?:${CREDENTIAL_WORDS})\\d*$`, 'i');
 /** In a variable, a setting or a request, a name that contains one of these may hold a secret too. */
@@ -25,6 +27,24 @@ const POSSIBLE_NAME =
   /SECRET|TOKEN|PASSW|PASS_?(?:PHRASE|CODE)|CREDENTIAL|[CX]SRF|KEYS?(?:_|\d*$)|._PWD|SESS(?:ION)?_?ID|^(?:X_)?SESSION$|CARD_?NUMBER|(?:^|_)(?:PASS|PW|PAT|PIN|T?OTP|CV[CV]|AUTH|AUTHORIZATION|BEARER|JWT|SALT|PEPPER|COOKIE|SIG|SIGNATURE|PRIVATE)\d*(?:_|$)/;
 const PUBLIC_NAME =
   /_(?:FILE|PATH|DIR|SOCK|HOST|DOMAIN|PORT|NAME|PREFIX|HEADER|TYPE|METHOD|TTL|MS|SECONDS|EXPIRY|ALGORITHM)$|^GIT_CONFIG_KEY_|IDEMPOTENCY_KEY$|^NEXT_ACTION$/;
+
+/** A member with such a name describes a credential, as `auth.method` and `token.error` do. */
+const DESCRIPTIVE_NAME =
+  /(?:^|_)(?:TYPE|KIND|METHOD|MECHANISM|SCHEME|PROVIDER|ALGORITHM|NAME|NAMESPACE|USER|USERNAME|ROLE|ID|ERROR|REASON|MESSAGE|STATUS|RESULT|COUNT|MS|SECONDS|TTL)$/;
+
+/** Whether the name ends with a word that labels a credential. */
+export function isCredentialName(name: string): boolean {
+  return CREDENTIAL_NAME.test(name);
+}
+
+/** A service or a section of settings may have such a name too. */
+export function mayNameSection(name: string): boolean {
+  return /(?:auth|authorization|jwt|tokens?)$/i.test(name);
+}
+
+export function isDescriptiveName(name: string): boolean {
+  return DESCRIPTIVE_NAME.test(constantCase(name));
+}
 
 /** Undefined if the name says nothing about its value. */
 export function isSecretName(name: string): boolean | undefined {

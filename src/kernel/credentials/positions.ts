@@ -1,7 +1,7 @@
 /** Masks the credentials that only their position identifies: in an address, a command line, a header or a statement. */
-import { NO_SECRET } from './labeled-values.ts';
 import { SECRET_MASK } from './secret-mask.ts';
 import { looksRandom } from './tokens.ts';
+import { NO_SECRET } from './values.ts';
 
 /** Separates two arguments, in a command line or in a printed list. */
 const GAP = String.raw`(?:\\*["'])?,?[ \t]*(?:\\*["'])?`;
@@ -36,8 +36,8 @@ const COMMANDS: readonly RegExp[] = [
   /(\bpassword (?:is |was )?generated for \S{1,100}: )([^\s"\\]+)/gi,
   // The private members of a JSON web key (RFC 7518, section 6).
   /("(?:[kdpq]|d[pq]|qi)\\*": ?\\*")(?<="kty\\*"[^{}]{0,5000})([\w-]{16,})/g,
-  // The commands of Redis and Sentinel, and a line of `.netrc`.
-  /("(?:AUTH|auth)\\*" \\*"(?:\w+\\*" \\*")?|\bauth-pass \S+ |\bmachine \S+ login \S+ password )([^\s"\\]+)/g,
+  // A line of `.netrc`.
+  /(\bmachine \S+ login \S+ password )([^\s"\\]+)/g,
 ];
 /** A token may take the place of a URL's user. */
 const URL_USER = /(?<=:\/\/)[\w.~%-]{20,500}(?=:?(?:\*{3}|x-oauth-basic)?@)/g;
@@ -45,7 +45,7 @@ const URL_USER = /(?<=:\/\/)[\w.~%-]{20,500}(?=:?(?:\*{3}|x-oauth-basic)?@)/g;
 const PLACEHOLDER = /^(?:\$?[A-Z_]*PASS[A-Z_]*|\{\{?\w+\}?\}|\$\w+)$/;
 
 export const POSITION_HINT = new RegExp(
-  String.raw`:\\*\/\\*\/[^\s"]*@|@(?:tcp|unix)\(|jdbc:oracle|sqlplus|expdp|impdp|hooks?[./]|telegram|bearer|identified |"(?:auth|kty)\\*"|\b(?:${PASSWORD_FLAGS.map(([programs]) => programs).join('|')})\b.{0,500}[\s"']-`,
+  String.raw`:\\*\/\\*\/[^\s"]*@|@(?:tcp|unix)\(|jdbc:oracle|sqlplus|expdp|impdp|hooks?[./]|telegram|bearer|identified |"kty\\*"|\b(?:${PASSWORD_FLAGS.map(([programs]) => programs).join('|')})\b.{0,500}[\s"']-`,
   'i',
 );
 

@@ -41,13 +41,18 @@ export function assignments(path: string, value: unknown): string[] {
   return [`${path}=${shellQuote(typeof value === 'string' ? value : JSON.stringify(value))}`];
 }
 
-/** A key such as `password` labels its value too. */
-function hasCredential(value: unknown, key = ''): boolean {
-  if (typeof value === 'string')
-    return [value, JSON.stringify({ [key]: value })].some((each) => maskCredentials(each) !== each);
+/** A key such as `password` labels every value below it. */
+function hasCredential(value: unknown, path: readonly string[] = []): boolean {
+  if (typeof value === 'string') {
+    const labeled = path.reduceRight<unknown>((inner, key) => ({ [key]: inner }), value);
+    return [value, JSON.stringify(labeled)].some((each) => maskCredentials(each) !== each);
+  }
   if (Array.isArray(value) && value.every((each) => typeof each === 'string') && hasCredential(value.join(' ')))
     return true;
-  return typeof value === 'object' && Object.entries(value ?? {}).some(([name, child]) => hasCredential(child, name));
+  return (
+    typeof value === 'object' &&
+    Object.entries(value ?? {}).some(([name, child]) => hasCredential(child, [...path, name]))
+  );
 }
 
 function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {

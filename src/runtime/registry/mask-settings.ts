@@ -1,5 +1,6 @@
 /** Masks the secrets of a pasted configuration before a tool reads it, so that no result, error or run repeats one. */
 import { maskCredentials } from '../../kernel/credentials/mask.ts';
+import { isCredentialName, mayNameSection } from '../../kernel/credentials/names.ts';
 import { SecretDetector } from '../../kernel/credentials/secret-detector.ts';
 import { SECRET_MASK } from '../../kernel/credentials/secret-mask.ts';
 import { isSection } from '../schemas/flatten-settings.ts';
@@ -26,12 +27,13 @@ function mask(value: unknown, path: readonly string[]): unknown {
   }
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   if (TRIVIAL.test(text)) return value;
-  // An outer section may be named after a service, such as `auth`.
   const name = path
     .filter((key) => key !== '')
     .slice(-2)
     .join('.');
-  if (detector.isSecretName(name) === true || detector.secretsOf('', text).includes(text)) return SECRET_MASK;
+  const isBelowSecret = path.some((key) => isCredentialName(key) && !mayNameSection(key));
+  if (isBelowSecret || detector.isSecretName(name) === true || detector.secretsOf('', text).includes(text))
+    return SECRET_MASK;
   return typeof value === 'string' ? maskEmbedded(maskCredentials(value)) : value;
 }
 

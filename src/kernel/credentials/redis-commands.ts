@@ -1,0 +1,96 @@
+/**
+ * Masks the passwords in the commands of Redis, Valkey and Sentinel. A command may be plain text, the quoted form of
+ * MONITOR, a printed list, or RESP. The syntax is that of https://redis.io/docs/latest/commands/.
+ */
+import { looksRandom } from './tokens.ts';
+import { AFTER_STRING, maskValues, matchAt, NO_SECRET, QUOTE, quotedValue, type Value } from './values.ts';
+
+const KEYWORD =
+  /(?:(?<![\w./-])|(?<=\\n))(?:auth2?|setuser|requirepass|masterauth|primaryauth|(?:auth|sentinel|tls-[a-z-]{1,20})-pass)(?![\w./-])/gi;
+/** The text between two arguments. The group is the opening quote of the second. ioredis prints `name` and `args`. */
+const GAP = new RegExp(
+  String.raw`(?:${QUOTE}(?:,?[ \t]?|\},\{${QUOTE}stringValue${QUOTE}:|,\s*(?:${QUOTE})?args(?:${QUOTE})?: ?\[ ?)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
+  'y',
+);
+const BARE_ARGUMENT = /(?:[^\s"'\\]|'(?=\w)|\\+(?![\\"'nrt]))+/y;
+const ARGUMENTS_MAX = 60;
+/** After this text, `AUTH` is a command and not a word of a sentence. */
+const COMMAND_START =
+  /(?:\bhello(?:\W|stringValue)+\d(?:\W|stringValue)+|\bmigrate\W.*\d\W.*|(?:statement|query(?:\.text)?|command|cmd|resource)(?:\W+(?:type|string|value|stringValue))*\\*["']? ?[=:] ?\\*["']|\d(?:\[\d+\])?> )$/i;
+/** These continue a sentence, or are a number, an address, a duration or a field. */
+const NO_PASSWORD =
+  /^(?:[A-Za-z][a-z]*(?:[-'/][a-z]+)*|[A-Z_-]+|\d{1,5}[a-zµ]{0,2}|v?[\d.:]*[.:]\d+[a-z]{0,2}|[a-z_]+=[^=].*|[[(<{/].*|\W+)[.,:;!)]*$/;
+const NO_USER =
+  /^(?:[a-z]+(?:ed|ing)|for|from|to|of|on|in|as|by|with|took|ok|error|failure|success|user|request)$|[:,=]/i;
+
+/** With `isStrict`, only a random password is masked. */
+export function maskRedisCommands(text: string, isStrict: boolean): string {
+  const secrets = [...text.matchAll(KEYWORD)].flatMap((keyword) => passwordsAfter(keyword, text));
+  const isSecret = (value: string): boolean => !NO_SECRET.test(value) && (!isStrict || looksRandom(value));
+  return maskValues(
+    text,
+    secrets.filter(({ from, until }) => isSecret(text.slice(from, until))),
+  );
+}
+
+interface Argument extends Value {
+  readonly text: string;
+  /** The text before the argument. */
+  readonly gap: string;
+}
+
+function passwordsAfter({ 0: keyword, index }: RegExpExecArray, text: string): Value[] {
+  const name = keyword.toLowerCase();
+  const values = argumentsAt(text, index + keyword.length, name === 'setuser' ? ARGUMENTS_MAX : 3);
+  if (values.length === 0) return [];
+  const before = text.slice(Math.max(0, index - 300), index).replace(/.*\n/s, '');
+  // A rule adds or removes a password with `>` or `<`, and its hash with `#` or `!`. Go escapes the first two in JSON.
+  if (name === 'setuser')
+    return values.flatMap((value) => {
+      const [sign] = /^(?:[<>#!]|\\+u003[ce])/.exec(value.text) ?? [];
+      return sign === undefined ? [] : [{ ...value, from: value.from + sign.length }];
+    });
+  if (name === 'auth' || name === 'auth2') return authPasswords(keyword, values, before);
+  // `SENTINEL SET` names the master before the option, and Sentinel's configuration names it after.
+  if (name === 'auth-pass' && !/\bset\W/i.test(before)) return values.slice(1, 2);
+  return /\bset\W/i.test(before) ? values.slice(0, 1) : [];
+}
+
+/** `AUTH` takes a password, or a user and a password. In `HELLO` and `MIGRATE`, further options follow. */
+function authPasswords(keyword: string, values: readonly Argument[], before: string): Value[] {
+  const [first, second, third] = values as [Argument, ...Argument[]];
+  const hasUser = second !== undefined && !/^(?:keys|copy|replace)$/i.test(second.text);
+  const isUpperCase = keyword.startsWith('AUTH');
+  const isListed = first.gap.includes(',') && !first.gap.includes('args');
+  const isCommand =
+    COMMAND_START.test(before) ||
+    (first.gap.trim().length > 2 && !isListed) ||
+    (isListed && isUpperCase && !/^[A-Z_]+$/.test(first.text));
+  // OpenTelemetry replaces the arguments with `[1 other arguments]`.
+  if (isCommand) return /^\[\d+$/.test(first.text) ? [] : [hasUser ? second : first];
+  if (isListed || (!isUpperCase && (third !== undefined || !/(?:^|["'[]|: )$/.test(before)))) return [];
+  if (hasUser && first.text === 'default') return [second];
+  const candidates = hasUser && !NO_USER.test(first.text) ? [first, second] : [first];
+  return candidates.filter(({ text, isQuoted }) => isQuoted || !NO_PASSWORD.test(text));
+}
+
+function argumentsAt(text: string, start: number, countMax: number): Argument[] {
+  const values: Argument[] = [];
+  for (let at = start; values.length < countMax;) {
+    GAP.lastIndex = at;
+    const [gap, quote] = GAP.exec(text) ?? [];
+    if (gap === undefined) break;
+    const from = at + gap.length;
+    const value =
+      quote === undefined
+        ? { from, until: from + matchAt(BARE_ARGUMENT, text, from).length, isQuoted: false }
+        : quotedValue(text, from, quote);
+    // The quote may end the JSON string around the command, or start the name of the next member.
+    const isOutside =
+      quote !== undefined && (matchAt(AFTER_STRING, text, from) !== '' || text.startsWith(`${quote}:`, value.until));
+    if (isOutside || (value.until === from && quote === undefined)) break;
+    values.push({ ...value, gap, text: text.slice(from, value.until) });
+    at = value.until;
+  }
+  return values;
+}
