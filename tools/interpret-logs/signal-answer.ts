@@ -7,7 +7,6 @@ import type { SpanChange } from '../../src/engines/logs/measure/signals/span-cha
 import { criticalPathOf, longestRootOf } from '../../src/engines/logs/measure/signals/trace-paths.ts';
 import { hasFailed, requestedService, type Spans } from '../../src/engines/logs/table/signals/link-spans.ts';
 import { type Additions, minor } from '../../src/kernel/answer.ts';
-import { maskCredentials } from '../../src/kernel/credentials/mask.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
 import { args, joinText, quote, type Text, text } from '../../src/kernel/text.ts';
@@ -135,7 +134,7 @@ export function signalNotes(measured: SignalMeasurements, isUndiagnosed: boolean
   const blindSpot = hasPast ? `The comparison cannot show ${formatList(unseen, 'or')}.` : '';
   const trace = spanOrigin && spans.traces[spans.trace[spanOrigin.row] as number];
   const metric = seriesOrigin?.changes[0].series;
-  const literal = (value: string): string => `'${nameIn(maskCredentials(value)).replaceAll("'", "''")}'`;
+  const literal = (value: string): string => `'${nameIn(value).replaceAll("'", "''")}'`;
   const sql =
     trace !== undefined
       ? `SELECT service, operation, duration_ms, self_ms, failed FROM spans WHERE trace=${literal(trace)}`

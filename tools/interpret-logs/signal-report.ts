@@ -6,7 +6,6 @@ import type { Span } from '../../src/engines/logs/model/time-index.ts';
 import type { Spans } from '../../src/engines/logs/table/signals/link-spans.ts';
 import type { Signals } from '../../src/engines/logs/table/signals/read-signals.ts';
 import type { Series } from '../../src/engines/logs/table/signals/series-table.ts';
-import { maskCredentials } from '../../src/kernel/credentials/mask.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
 import { formatShare, nameIn, roundMs } from './change-report.ts';
@@ -103,7 +102,7 @@ function seriesFields({ trend, series, count, usual, value }: SeriesChange, sign
     value: rounded(value),
     nodes: [],
     at: placeOf(signals, series.file, series.line),
-    excerpt: shorten(maskCredentials(`${series.name}${selector && ` {${selector}}`}`), TEXT_LENGTH_MAX),
+    excerpt: shorten(`${series.name}${selector && ` {${selector}}`}`, TEXT_LENGTH_MAX),
   };
 }
 
@@ -118,7 +117,7 @@ export function describeValues({ trend, usual, value }: SeriesChange): string {
 }
 
 export function metricNameOf({ name }: Series): string {
-  return nameIn(maskCredentials(name));
+  return nameIn(name);
 }
 
 /** Names the label or the column that gave the services of the metrics. */

@@ -1,7 +1,9 @@
 /**
  * The files in `signals/` have a scripted incident from 10:00 to 10:06:45 UTC, as real programs exported it: OpenTelemetry's
  * JavaScript SDK 2.12 with its Zipkin exporter, Jaeger 1.31, and Prometheus and promtool 2.42. From 10:04:00, payment answers
- * 503 and uses 27 times as much CPU. The functions below write further exports.
+ * 503 and uses 27 times as much CPU.
+ * The two `secrets` files have one request with made-up secrets, which SDK 3.2 recorded with its instrumentations of HTTP and
+ * ioredis. The functions below write further exports.
  */
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';

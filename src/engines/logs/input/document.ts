@@ -8,6 +8,8 @@
  * An entry inherits the fields of the groups around it, such as the labels of its stream or its resource.
  */
 
+import { isCredentialName, mayNameSection } from '../../../kernel/credentials/names.ts';
+import { SECRET_MASK } from '../../../kernel/credentials/secret-mask.ts';
 import { isLine } from '../syntax/envelope.ts';
 import { candidatesOf, KEY_FIELD } from '../syntax/field-names.ts';
 import { readTimeValue } from '../syntax/field-time.ts';
@@ -16,6 +18,7 @@ import { type AssignedRoles, findRoles, type RoleKeys } from '../syntax/roles.ts
 import { emptyTimestamp } from '../syntax/timestamp.ts';
 import { JsonCursor } from './json-cursor.ts';
 import { COMMENT_LINE, parseLeniently } from './lenient-json.ts';
+import { withPlainValues } from './plain-values.ts';
 import { Reply } from './reply.ts';
 
 export interface FileEntry {
@@ -207,7 +210,7 @@ class DocumentReader {
       else if (typeof value === 'string' && (value.includes('\n') || isLine(value))) {
         yield* linesOf(line, value, inner);
         logs += Number(names !== scope.names);
-      } else if (typeof value === 'string' && /^$|\s/.test(value)) doubtful.push(entryOf(line, { line: value }, inner));
+      } else if (typeof value === 'string' && /^$|\s/.test(value)) doubtful.push(...linesOf(line, value, inner));
       else inherited = { ...inherited, ...sharedFields({ [key]: value }, scope) };
     }
     if (logs > 0) yield* doubtful;
@@ -215,6 +218,7 @@ class DocumentReader {
 
   private *readList(cursor: JsonCursor, outer: Scope): Generator<FileEntry> {
     const scope = { ...outer, depth: outer.depth + 1, isElement: true, isInList: true };
+    let previous: unknown;
     cursor.skip();
     while (this.hasNext(cursor, ']', scope)) {
       const { line } = cursor;
@@ -223,11 +227,12 @@ class DocumentReader {
         continue;
       }
       const value = this.parse(cursor);
-      if (typeof value === 'string') yield* linesOf(line, value, scope);
+      if (typeof value === 'string') yield* linesOf(line, value, scope, previous);
       else if (isObject(value)) yield entryOf(line, value, scope);
       else if (Array.isArray(value) && value.some(isObject) && value.every(isObject))
         for (const object of value) yield entryOf(line, object, scope);
       else if (Array.isArray(value)) yield entryOf(line, objectOfCells(value, scope.columns), scope);
+      previous = value;
     }
   }
 }
@@ -237,6 +242,9 @@ function objectOfCells(
   cells: readonly unknown[],
   columns = ['timestamp', 'line', 'metadata'] as readonly string[],
 ): JsonObject {
+  const [name, value] = cells;
+  // A pair such as `["password", "…"]` keeps its name, by which its value is masked.
+  if (columns[0] === 'timestamp' && typeof name === 'string' && isCredentialName(name)) return nest([[name, value]]);
   return nest(cells.map((cell, index) => [columns[index] ?? String(index + 1), cell]));
 }
 
@@ -259,42 +267,18 @@ function isWholeLog(value: unknown): boolean {
   return typeof value === 'string' && value.includes('\n') && value.split('\n', 50).filter(isLine).length > 1;
 }
 
-function* linesOf(line: number, text: string, scope: Scope): Generator<FileEntry> {
-  for (const each of text.replace(/\r?\n$/, '').split(/\r?\n/)) yield entryOf(line, { line: each }, scope);
+/** A string loses the keys above it and the flag before it when it becomes a line, so they must mask it here. */
+function* linesOf(line: number, text: string, scope: Scope, previous?: unknown): Generator<FileEntry> {
+  const isFlag = typeof previous === 'string' && /^--?[\w.-]+$/.test(previous);
+  const names = (isFlag ? [...scope.names, previous] : scope.names).filter(isCredentialName);
+  for (const each of text.replace(/\r?\n$/, '').split(/\r?\n/)) {
+    const isSecret =
+      names.some((name) => !mayNameSection(name) || /^(?:[A-Z]\w+ )?\S+$/.test(each)) && each !== '' && !isLine(each);
+    yield entryOf(line, { line: isSecret ? SECRET_MASK : each }, scope);
+  }
 }
 
 function entryOf(line: number, object: JsonObject, { inherited, names }: Scope): FileEntry {
   const context = names.length === 0 ? inherited : { [KEY_FIELD]: names.join('/'), ...inherited };
   return { line, object: Object.keys(context).length === 0 ? object : Object.assign({}, context, object) };
-}
-
-const TYPED_VALUES = new Set(
-  ['string', 'int', 'double', 'bool', 'bytes', 'array', 'kvlist'].map((type) => `${type}Value`),
-);
-
-/** Converts OTLP's `{"stringValue": "a"}` to `"a"`, and its or CloudWatch's list of keys and values to an object. */
-function withPlainValues(value: unknown, depth = 0): unknown {
-  if (typeof value !== 'object' || value === null) return value;
-  if (depth > DEPTH_MAX) return '…';
-  if (Array.isArray(value)) {
-    const isMap = value.length > 0 && value.every((each) => typeof keyOfPair(each) === 'string');
-    return isMap
-      ? nest(value.map((each) => [keyOfPair(each) as string, withPlainValues(each.value, depth + 1)]))
-      : value.map((each) => withPlainValues(each, depth + 1));
-  }
-  // The value was just parsed, so it is changed in place.
-  const object = value as Record<string, unknown>;
-  const keys = Object.keys(object);
-  const [type = ''] = keys;
-  if (keys.length !== 1 || !TYPED_VALUES.has(type)) {
-    for (const key of keys) if (typeof object[key] === 'object') object[key] = withPlainValues(object[key], depth + 1);
-    return object;
-  }
-  const typed = object[type];
-  if (type === 'intValue') return Number.isSafeInteger(Number(typed)) ? Number(typed) : typed;
-  return withPlainValues(isObject(typed) ? (typed.values ?? []) : typed, depth + 1);
-}
-
-function keyOfPair(pair: unknown): unknown {
-  return isObject(pair) && 'value' in pair ? (pair.key ?? pair.field) : undefined;
 }

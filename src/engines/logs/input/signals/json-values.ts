@@ -1,5 +1,6 @@
 /** Reads the parts of a parsed document, whose types are not known. */
 import { isObject, type JsonObject } from '../../syntax/fields.ts';
+import { textOfBytes, withPlainValues } from '../plain-values.ts';
 
 const NONE: readonly JsonObject[] = [];
 const EMPTY: JsonObject = {};
@@ -16,11 +17,12 @@ export function stringOf(value: unknown): string {
   return typeof value === 'string' ? value : typeof value === 'number' || typeof value === 'boolean' ? `${value}` : '';
 }
 
-/** OTLP wraps each value in its type, as in `{"stringValue": "GET"}`. Jaeger does not. */
+/** Reads the attributes of OTLP and the tags of Jaeger. Their names keep their dots. */
 export function attributesOf(pairs: unknown): JsonObject {
   const attributes: Record<string, unknown> = {};
-  for (const { key, value } of objectsIn(pairs))
+  for (const { key, type, value } of objectsIn(pairs))
     if (typeof key === 'string' && key !== '__proto__')
-      attributes[key] = isObject(value) ? (value.stringValue ?? Object.values(value)[0]) : value;
+      attributes[key] =
+        type === 'binary' ? textOfBytes(stringOf(value)) : (objectOf(value).stringValue ?? withPlainValues(value));
   return attributes;
 }

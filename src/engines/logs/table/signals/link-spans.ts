@@ -1,5 +1,4 @@
 /** Links each span to its parent, and derives where its time went and whether it failed first. */
-import { maskCredentials } from '../../../../kernel/credentials/mask.ts';
 import { servicesOf } from '../service.ts';
 import { FLAGS, type SpanColumns, type SpanTable } from './span-table.ts';
 
@@ -23,9 +22,8 @@ export interface Spans extends Omit<SpanColumns, 'key' | 'parentKey'> {
 }
 
 export function linkSpans(table: SpanTable): Spans {
-  const { length, traces } = table;
+  const { length, texts, traces } = table;
   const { key, parentKey, ...columns } = table.columns;
-  const texts = table.texts.map(maskCredentials);
   const sources = [...new Set(columns.source.subarray(0, length))];
   const names = servicesOf(sources.map((source) => texts[source] || '(unnamed)'));
   const services = [...new Set(names)];

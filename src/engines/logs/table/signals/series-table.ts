@@ -3,11 +3,13 @@ import { maskCredentials } from '../../../../kernel/credentials/mask.ts';
 import type { Labels, SampleEntry } from '../../input/signals/entries.ts';
 import { COUNT_RATE, MEAN, RATE } from '../../input/signals/json-samples.ts';
 import { COLUMN_LABEL } from '../../input/signals/series-columns.ts';
+import { parseObject } from '../../syntax/fields.ts';
 import { servicesOf } from '../service.ts';
 
 export const SAMPLES_MAX = 20_000_000;
 export const SERIES_MAX = 100_000;
 
+/** The name and the labels have no credentials. */
 export interface Series extends Samples {
   readonly name: string;
   readonly labels: Labels;
@@ -84,8 +86,15 @@ export class SeriesTable {
       return [{ ...own, name: name + suffix, timesMs: this.shared(timesMs), values }];
     });
     this.collected.clear();
-    return withServices(all.filter(({ values }) => values.length > 0));
+    return withServices(all.filter(({ values }) => values.length > 0).map(withoutCredentials));
   }
+}
+
+function withoutCredentials<Named extends Pick<Series, 'name' | 'labels'>>(series: Named): Named {
+  const text = JSON.stringify(series.labels);
+  const masked = maskCredentials(text);
+  const labels = masked === text ? series.labels : (parseObject(masked) ?? {});
+  return { ...series, name: maskCredentials(series.name), labels };
 }
 
 function keyOf({ name, labels, type }: Pick<SampleEntry, 'name' | 'labels' | 'type'>): string {
@@ -164,7 +173,7 @@ function withServices(all: readonly Omit<Series, 'service' | 'serviceLabel'>[]):
   });
   const sources = [...new Set(labeled.map(({ source }) => source))];
   // An instance has a port.
-  const names = servicesOf(sources.map((source) => maskCredentials(source).replace(/(?<=[a-z].*):\d+$/i, '')));
+  const names = servicesOf(sources.map((source) => source.replace(/(?<=[a-z].*):\d+$/i, '')));
   const services = new Map(sources.map((source, at) => [source, names[at] as string]));
   return labeled.map(({ source, ...series }) => ({ ...series, service: services.get(source) as string }));
 }

@@ -75,7 +75,7 @@ export function* spanRows(
 
 export function* sampleRows({ series }: Signals, period: Period | undefined): Generator<SignalRow> {
   for (const { name, service, labels, timesMs, values } of series) {
-    const own = [service || null, maskCredentials(name), maskCredentials(JSON.stringify(labels))];
+    const own = [service || null, name, JSON.stringify(labels)];
     for (const [at, ms] of timesMs.entries())
       if (isSelected(period, ms)) yield [timeOf(ms), ...own, values[at] as number];
   }

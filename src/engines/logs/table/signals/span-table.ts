@@ -1,4 +1,5 @@
 /** Holds the spans of a call in columns, in about 70 bytes each. The attributes stay in the files. */
+import { maskedStart } from '../../../../kernel/credentials/mask.ts';
 import type { SpanEntry } from '../../input/signals/entries.ts';
 import { stringOf } from '../../input/signals/json-values.ts';
 
@@ -34,6 +35,7 @@ export type SpanColumns = ReturnType<typeof columnsOf>;
 export class SpanTable {
   length = 0;
   columns = columnsOf(0);
+  /** Without credentials. */
   readonly texts: string[] = ['', '(others)'];
   readonly traces: string[] = [];
   hasShared = false;
@@ -98,9 +100,8 @@ export class SpanTable {
     const text = whole.length > TEXT_LENGTH_MAX ? whole.slice(0, TEXT_LENGTH_MAX) : whole;
     const known = this.textNumbers.get(text);
     if (known !== undefined || this.texts.length >= Math.min(textsMax, 2 ** 16)) return known ?? 1;
-    const own = copyOf(text);
-    this.textNumbers.set(own, this.texts.length);
-    return this.texts.push(own) - 1;
+    this.textNumbers.set(copyOf(text), this.texts.length);
+    return this.texts.push(copyOf(maskedStart(whole, TEXT_LENGTH_MAX))) - 1;
   }
 
   private grow(): void {
