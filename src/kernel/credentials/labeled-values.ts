@@ -25,7 +25,7 @@ const SEPARATORS = [
   String.raw`(?<=${PAIR_NAME}[\w.-]{1,80})${PAIR_GAP}[a-z]{0,12}values?${Q}[ \t]?[=:][ \t]?`,
   String.raw`${Q}\]?[ \t]{0,30}(?:=>|->|:=|[=:]|%3D|\\+u003d)[ \t]{0,3}(?:b(?=['"]))?`,
   // A pair or a list of arguments: `["X", "v"]`.
-  String.raw`(?<='[\w.-]{1,80})\\*',[ \t]?b?(?=\\*'[^']*'(?!:)|[[{])|(?<="[\w.-]{1,80})\\*",[ \t]?(?=\\*"(?:[^"\\]|\\+[^"\\])*\\*"(?!:)|[[{])`,
+  String.raw`(?<='[\w.-]{1,80})\\*',[ \t]?b?(?=\\*'[^']*'(?!:)|[[{])|(?<="[\w.-]{1,80})\\*",[ \t]?(?=\\*"(?:[^"\\]|\\+[^"\\])*\\*"(?!:)|[[{\d])`,
   String.raw`(?<=<[\w:.-]{1,80})(?: [^<>\n]{0,300})?>(?=[^<\s]{1,500}<\/)`,
   // A flag, a directive of Redis, or a name with an underscore, which is no word of a sentence.
   String.raw`(?<=(?:^|[\s"'[(])(?:--?[\w.-]{1,60}|requirepass|masterauth|primaryauth|\w{1,40}_\w{1,40}))${Q}[ \t]+(?!-)`,
@@ -47,6 +47,7 @@ const TRAILING_NAME = new RegExp(
   String.raw`(?:${PAIR_GAP}${PAIR_NAME}|\},\{${otlpMember('(?:name|key)')}\{${QUOTE}stringValue${QUOTE}:${QUOTE})([\w.-]{1,80})`,
   'iy',
 );
+const LEVELS_MAX = 16;
 const NAME_START = /[\w.-]{0,60}$/;
 const SCHEME = /(?:[Bb]earer|[Bb]asic|[Tt]oken|[A-Z][\w-]{1,20}) +(?=[^\s"'\\]{6})/y;
 /** An ampersand ends a value only before another parameter. A quotation mark or a line break in JSON always does. */
@@ -148,8 +149,13 @@ function scalarAfter({ name, word = '', separator }: Label, text: string, from: 
 }
 
 function* secretsBeforeNames(text: string, isStrict: boolean): Generator<Value> {
+  // Each level scans the values inside it again, so the number of levels is bounded.
+  let enclosingEnds: number[] = [];
   for (const { 0: whole, 1: keyQuote = '', index } of text.matchAll(LEADING_VALUE)) {
+    enclosingEnds = enclosingEnds.filter((end) => end > index);
+    if (enclosingEnds.length === LEVELS_MAX) continue;
     const { scalars, until } = valuesAt(text, index + whole.length, keyQuote);
+    enclosingEnds.push(until);
     TRAILING_NAME.lastIndex = until;
     // In a list of pairs, a closing brace separates a value from the name of the next pair.
     if (!isCredentialName(TRAILING_NAME.exec(text)?.[1] ?? '')) continue;

@@ -129,6 +129,7 @@ test.each([
   'invalid password value: too short',
   'update users set password = $1 where token = ?',
   'AUTH failed',
+  'INFO AUTH LoginService started',
   'AUTH failed for user1 from 10.0.0.1:5000, and AUTH took 12ms',
   'ERR AUTH <password> called without any password configured for the default user',
   'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used',

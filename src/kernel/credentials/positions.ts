@@ -36,6 +36,9 @@ const COMMANDS: readonly RegExp[] = [
   /(\bpassword (?:is |was )?generated for \S{1,100}: )([^\s"\\]+)/gi,
   // The private members of a JSON web key (RFC 7518, section 6).
   /("(?:[kdpq]|d[pq]|qi)\\*": ?\\*")(?<="kty\\*"[^{}]{0,5000})([\w-]{16,})/g,
+  // Django's session cookie, and a line of Redis's ACL file. A session of ZooKeeper starts with `0x`.
+  /(\bsessionid=)(?!0x)(?=\d*[A-Za-z])([A-Za-z\d]{16,})/g,
+  /(\buser \S{1,100} o(?:n|ff) (?:[^\s">]{1,100} ){0,20}>)([^\s"\\]+)/g,
   // A line of `.netrc`.
   /(\bmachine \S+ login \S+ password )([^\s"\\]+)/g,
 ];
@@ -45,7 +48,7 @@ const URL_USER = /(?<=:\/\/)[\w.~%-]{20,500}(?=:?(?:\*{3}|x-oauth-basic)?@)/g;
 const PLACEHOLDER = /^(?:\$?[A-Z_]*PASS[A-Z_]*|\{\{?\w+\}?\}|\$\w+)$/;
 
 export const POSITION_HINT = new RegExp(
-  String.raw`:\\*\/\\*\/[^\s"]*@|@(?:tcp|unix)\(|jdbc:oracle|sqlplus|expdp|impdp|hooks?[./]|telegram|bearer|identified |"kty\\*"|\b(?:${PASSWORD_FLAGS.map(([programs]) => programs).join('|')})\b.{0,500}[\s"']-`,
+  String.raw`:\\*\/\\*\/[^\s"]*@|@(?:tcp|unix)\(|jdbc:oracle|sqlplus|expdp|impdp|hooks?[./]|telegram|bearer|identified |sessionid=|user \S{1,100} o(?:n|ff) .{0,500}>|"kty\\*"|\b(?:${PASSWORD_FLAGS.map(([programs]) => programs).join('|')})\b.{0,500}[\s"']-`,
   'i',
 );
 

@@ -7,26 +7,27 @@ import { AFTER_STRING, maskValues, matchAt, NO_SECRET, QUOTE, quotedValue, type 
 
 const KEYWORD =
   /(?:(?<![\w./-])|(?<=\\n))(?:auth2?|setuser|requirepass|masterauth|primaryauth|(?:auth|sentinel|tls-[a-z-]{1,20})-pass)(?![\w./-])/gi;
-/** The text between two arguments. The group is the opening quote of the second. ioredis prints `name` and `args`. */
+/** The text between two arguments. The group is the opening quote of the second. ioredis and Redis's errors label `args`. */
 const GAP = new RegExp(
-  String.raw`(?:${QUOTE}(?:,?[ \t]?|\},\{${QUOTE}stringValue${QUOTE}:|,\s*(?:${QUOTE})?args(?:${QUOTE})?: ?\[ ?)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
+  String.raw`(?:${QUOTE}(?:,?[ \t]?|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:|,\s*(?:${QUOTE})?args(?:${QUOTE})?: ?\[ ?)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
   'y',
 );
 const BARE_ARGUMENT = /(?:[^\s"'\\]|'(?=\w)|\\+(?![\\"'nrt]))+/y;
 const ARGUMENTS_MAX = 60;
 /** After this text, `AUTH` is a command and not a word of a sentence. */
 const COMMAND_START =
-  /(?:\bhello(?:\W|stringValue)+\d(?:\W|stringValue)+|\bmigrate\W.*\d\W.*|(?:statement|query(?:\.text)?|command|cmd|resource)(?:\W+(?:type|string|value|stringValue))*\\*["']? ?[=:] ?\\*["']|\d(?:\[\d+\])?> )$/i;
+  /(?:\bhello(?:\W|stringValue)+\d(?:\W|stringValue)+|\bmigrate\W.*\d\W.*|(?:statement|query(?:\.text)?|command|cmd|resource)(?:\W+(?:type|string|value|stringValue))*\\*["']? ?[=:] ?\[?\\*["']|\d(?:\[\d+\])?> )$/i;
 /** These continue a sentence, or are a number, an address, a duration or a field. */
 const NO_PASSWORD =
-  /^(?:[A-Za-z][a-z]*(?:[-'/][a-z]+)*|[A-Z_-]+|\d{1,5}[a-zµ]{0,2}|v?[\d.:]*[.:]\d+[a-z]{0,2}|[a-z_]+=[^=].*|[[(<{/].*|\W+)[.,:;!)]*$/;
+  /^(?:[A-Za-z][a-z]{0,14}(?:[-'/][a-z]{1,14}|[A-Z][a-z]{2,14})*|[A-Z_-]+|\d{1,5}[a-zµ]{0,2}|v?[\d.:]*[.:]\d+[a-z]{0,2}|[a-z_]+=[^=].*|[[(<{/].*|\W{1,9})[.,:;!)]*$/;
 const NO_USER =
   /^(?:[a-z]+(?:ed|ing)|for|from|to|of|on|in|as|by|with|took|ok|error|failure|success|user|request)$|[:,=]/i;
 
 /** With `isStrict`, only a random password is masked. */
 export function maskRedisCommands(text: string, isStrict: boolean): string {
   const secrets = [...text.matchAll(KEYWORD)].flatMap((keyword) => passwordsAfter(keyword, text));
-  const isSecret = (value: string): boolean => !NO_SECRET.test(value) && (!isStrict || looksRandom(value));
+  const isSecret = (value: string): boolean =>
+    !NO_SECRET.test(value) && !/^\$[A-Z_]+$/.test(value) && (!isStrict || looksRandom(value));
   return maskValues(
     text,
     secrets.filter(({ from, until }) => isSecret(text.slice(from, until))),
@@ -43,7 +44,8 @@ function passwordsAfter({ 0: keyword, index }: RegExpExecArray, text: string): V
   const name = keyword.toLowerCase();
   const values = argumentsAt(text, index + keyword.length, name === 'setuser' ? ARGUMENTS_MAX : 3);
   if (values.length === 0) return [];
-  const before = text.slice(Math.max(0, index - 300), index).replace(/.*\n/s, '');
+  const window = text.slice(Math.max(0, index - 300), index);
+  const before = window.slice(window.lastIndexOf('\n') + 1);
   // A rule adds or removes a password with `>` or `<`, and its hash with `#` or `!`. Go escapes the first two in JSON.
   if (name === 'setuser')
     return values.flatMap((value) => {
@@ -68,7 +70,10 @@ function authPasswords(keyword: string, values: readonly Argument[], before: str
     (isListed && isUpperCase && !/^[A-Z_]+$/.test(first.text));
   // OpenTelemetry replaces the arguments with `[1 other arguments]`.
   if (isCommand) return /^\[\d+$/.test(first.text) ? [] : [hasUser ? second : first];
-  if (isListed || (!isUpperCase && (third !== undefined || !/(?:^|["'[]|: )$/.test(before)))) return [];
+  // A list may also have the names of services, which have no capitals.
+  if (isListed)
+    return (hasUser ? [first, second] : [first]).filter(({ text }) => /[A-Z]/.test(text) && !NO_PASSWORD.test(text));
+  if (!isUpperCase && (third !== undefined || !/(?:^|["'[]|: )$/.test(before))) return [];
   if (hasUser && first.text === 'default') return [second];
   const candidates = hasUser && !NO_USER.test(first.text) ? [first, second] : [first];
   return candidates.filter(({ text, isQuoted }) => isQuoted || !NO_PASSWORD.test(text));

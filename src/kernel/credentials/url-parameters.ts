@@ -13,7 +13,7 @@ const NAME = `(?:${SECRET_NAMES}|${POSSIBLE_NAMES})`;
 const PARAMETER = new RegExp(String.raw`(=|%3D)(?<=${START}(${NAME})\1)((?:[^\s"'\\&;#?<>,)\]}%]|%(?!26))+)`, 'gi');
 /** A server may log the parsed query: `"query":{"key":"…"}`. */
 const PARSED = new RegExp(
-  String.raw`(${QUOTE}: ?\[?${QUOTE})(?<=query(?:${QUOTE}: ?\{(?:[^{}]{0,500},)? ?${QUOTE}|\.)(${NAME})\1)([\w.~+/=:%-]+)`,
+  String.raw`(?<!\\)(${QUOTE}: ?\[?${QUOTE})(?<=query(?:${QUOTE}: ?\{(?:[^{}]{0,500},)? ?${QUOTE}|\.)(${NAME})\1)([\w.~+/=:%-]+)`,
   'gi',
 );
 const POSSIBLE_NAME = new RegExp(`^(?:${POSSIBLE_NAMES})$`, 'i');

@@ -25,7 +25,7 @@ export const NO_SECRET =
 const REST_OF_STRING = /(?:[^"\\\n]|\\.|"(?![,:}\]]))*/y;
 /** A bracket, with the type that Go, Java, Python or Rust prints before it. */
 const OPENING =
-  /(?:\[\]\w+|map(?:\[\w+\][\w[\]]+(?=\{))?)?[[{]|Some\(|(?:&?[A-Z][\w.]{0,60} ?)?[({](?= ?(?:\w+[=:]|b?\\*["']))/y;
+  /(?:\[\]\w+|map(?:\[\w+\][\w[\]]+(?=\{))?)?[[{]|Some\(|(?:&?[A-Z][\w.]{0,60} ?)?[({](?= ?(?:\w+[=:]|[[{]|b?\\*["']))/y;
 const FILLER = /(?:[ \t\r,;]|\\+[nrt]|b(?=\\*["']))*/y;
 const BARE_KEY = /(?::?[\w.$@-]{1,80}) ?(?:=>|:|=(?![=\s,\]})]))/y;
 const AFTER_KEY = /\s?(?:=>|:)/y;
