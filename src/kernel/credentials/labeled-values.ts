@@ -5,6 +5,7 @@ import {
   AFTER_STRING,
   maskValues,
   matchAt,
+  matchesIn,
   type Nested,
   NO_SECRET,
   nestedValues,
@@ -76,7 +77,7 @@ interface Label {
 function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
   let maskedUntil = 0;
   let scannedUntil = 0;
-  for (const { 0: whole, 1: word, 2: path, 3: part = '', 4: separator = '', index } of text.matchAll(LABEL)) {
+  for (const { 0: whole, 1: word, 2: path, 3: part = '', 4: separator = '', index } of matchesIn(text, LABEL)) {
     if (index < maskedUntil) continue;
     const prefix = NAME_START.exec(text.slice(Math.max(0, index - 60), index))?.[0] ?? '';
     const label = { name: prefix + (word ?? part), word, path, separator };
@@ -151,7 +152,7 @@ function scalarAfter({ name, word = '', separator }: Label, text: string, from: 
 function* secretsBeforeNames(text: string, isStrict: boolean): Generator<Value> {
   // Each level scans the values inside it again, so the number of levels is bounded.
   let enclosingEnds: number[] = [];
-  for (const { 0: whole, 1: keyQuote = '', index } of text.matchAll(LEADING_VALUE)) {
+  for (const { 0: whole, 1: keyQuote = '', index } of matchesIn(text, LEADING_VALUE)) {
     enclosingEnds = enclosingEnds.filter((end) => end > index);
     if (enclosingEnds.length === LEVELS_MAX) continue;
     const { scalars, until } = valuesAt(text, index + whole.length, keyQuote);

@@ -3,7 +3,7 @@
  * MONITOR, a printed list, or RESP. The syntax is that of https://redis.io/docs/latest/commands/.
  */
 import { looksRandom } from './tokens.ts';
-import { AFTER_STRING, maskValues, matchAt, NO_SECRET, QUOTE, quotedValue, type Value } from './values.ts';
+import { AFTER_STRING, maskValues, matchAt, matchesIn, NO_SECRET, QUOTE, quotedValue, type Value } from './values.ts';
 
 const KEYWORD =
   /(?:(?<![\w./-])|(?<=\\n))(?:auth2?|setuser|requirepass|masterauth|primaryauth|(?:auth|sentinel|tls-[a-z-]{1,20})-pass)(?![\w./-])/gi;
@@ -25,7 +25,7 @@ const NO_USER =
 
 /** With `isStrict`, only a random password is masked. */
 export function maskRedisCommands(text: string, isStrict: boolean): string {
-  const secrets = [...text.matchAll(KEYWORD)].flatMap((keyword) => passwordsAfter(keyword, text));
+  const secrets = matchesIn(text, KEYWORD).flatMap((keyword) => passwordsAfter(keyword, text));
   const isSecret = (value: string): boolean =>
     !NO_SECRET.test(value) && !/^\$[A-Z_]+$/.test(value) && (!isStrict || looksRandom(value));
   return maskValues(
