@@ -85,6 +85,8 @@ test.each(SHAPES)('masks $line, also as a string in JSON', ({ line, secret }) =>
   expect(mayHaveCredential(line)).toBe(true);
   const { message } = JSON.parse(maskCredentials(JSON.stringify({ message: line })));
   expect(isShown(message, secret), message).toBe(false);
+  for (const value of [line, [line, 'next']])
+    expect(isShown(maskCredentials(JSON.stringify(value)), secret)).toBe(false);
 });
 
 test('masks a private key in every form, and keeps the number of lines', () => {

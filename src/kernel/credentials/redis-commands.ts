@@ -9,7 +9,7 @@ const KEYWORD =
   /(?:(?<![\w./-])|(?<=\\n))(?:auth2?|setuser|requirepass|masterauth|primaryauth|(?:auth|sentinel|tls-[a-z-]{1,20})-pass)(?![\w./-])/gi;
 /** The text between two arguments. The group is the opening quote of the second. ioredis and Redis's errors label `args`. */
 const GAP = new RegExp(
-  String.raw`(?:${QUOTE}(?:,?[ \t]?|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:|,\s*(?:${QUOTE})?args(?:${QUOTE})?: ?\[ ?)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
+  String.raw`(?:${QUOTE}(?:, ?|[ \t]|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:|,\s*(?:${QUOTE})?args(?:${QUOTE})?: ?\[ ?)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
   'y',
 );
 const BARE_ARGUMENT = /(?:[^\s"'\\]|'(?=\w)|\\+(?![\\"'nrt]))+/y;
@@ -69,7 +69,9 @@ function authPasswords(keyword: string, values: readonly Argument[], before: str
     (first.gap.trim().length > 2 && !isListed) ||
     (isListed && isUpperCase && !/^[A-Z_]+$/.test(first.text));
   // OpenTelemetry replaces the arguments with `[1 other arguments]`.
-  if (isCommand) return /^\[\d+$/.test(first.text) ? [] : [hasUser ? second : first];
+  if (/^\[\d+$/.test(first.text)) return [];
+  // Other text may follow a password, so only a plain word is taken for a user.
+  if (isCommand) return hasUser ? [...(NO_PASSWORD.test(first.text) ? [] : [first]), second] : [first];
   // A list may also have the names of services, which have no capitals.
   if (isListed)
     return (hasUser ? [first, second] : [first]).filter(({ text }) => /[A-Z]/.test(text) && !NO_PASSWORD.test(text));
@@ -84,7 +86,8 @@ function argumentsAt(text: string, start: number, countMax: number): Argument[] 
   for (let at = start; values.length < countMax;) {
     GAP.lastIndex = at;
     const [gap, quote] = GAP.exec(text) ?? [];
-    if (gap === undefined) break;
+    // A quote after an unquoted argument ends the string around the command.
+    if (gap === undefined || (values.at(-1)?.isQuoted === false && /^\\*["']/.test(gap))) break;
     const from = at + gap.length;
     const value =
       quote === undefined

@@ -110,6 +110,7 @@ export const SHAPES: readonly Shape[] = [
       'sent {"query":{"page":"2","key":"§"}}',
       'sent AUTH § to the cache',
       'sent AUTH app §',
+      'sent command="AUTH § (2 ms)"',
       'sent HELLO 3 AUTH app § SETNAME web',
       'sent {"db.statement":"auth §"}',
       '[0 10.0.0.1:5000] "auth" "app" "a §"',
