@@ -104,7 +104,7 @@ const FORMATS = Object.entries(EXPORTS).flatMap(([table, writers]) =>
 async function rowsWith(text: string, table: string, parts: readonly string[]): Promise<number[]> {
   const columns = Object.keys(TABLES[table as keyof typeof TABLES]).join();
   const counts = parts.map((part) => `sum(instr(concat(${columns}), '${part}') > 0)`);
-  return JSON.parse(await outputOf(text, { query: { sql: `SELECT ${counts} FROM ${table}` } })).value.rows[0];
+  return JSON.parse(await outputOf(text, { query: { sql: `SELECT ${counts.join()} FROM ${table}` } })).value.rows[0];
 }
 
 test.each(FORMATS)('$table in $format', async ({ table, exportOf, seed }) => {
@@ -120,14 +120,14 @@ test.each(FORMATS)('$table in $format', async ({ table, exportOf, seed }) => {
   await fc.assert(property, { seed, numRuns: 1, endOnFailure: true });
 });
 
-test('the masker hides every secret of many more attributes, in JSON and in quoted OTLP', () => {
+test('the masker hides every secret of many more attributes, in JSON and in quoted OTLP', async () => {
   const property = fc.property(attributes, (own) => {
     for (const format of ['JSON', 'logfmt', 'Docker', 'OTLP quoted in a line']) {
       const masked = maskCredentials(EXPORTS.logs[format]?.(own).split('\n', 1)[0] ?? '');
       expect([isShown(masked, SECRET), masked.includes(SIBLING)], masked).toEqual([false, true]);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 150, endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: 150, endOnFailure: true });
 });
 
 test('a document hides the secrets beside its entries, and shows the log of a service named auth', async () => {
