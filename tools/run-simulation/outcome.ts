@@ -110,10 +110,8 @@ export function describeAvailability(findings: Findings): Availability | undefin
 
 function explainLossIn(outage: ReportedOutage, findings: Findings): LossExplanation | undefined {
   const { source, planned } = outage;
-  return (
-    (planned && explainPlannedLoss(source, findings.prepared.request.settings)) ??
-    explainWriteLoss(findings, isRestart(outage) ? source.median.injected.fault : undefined)
-  );
+  if (isRestart(outage)) return explainWriteLoss(findings, source.median.injected.fault);
+  return (planned && explainPlannedLoss(source, findings.prepared.request.settings)) ?? explainWriteLoss(findings);
 }
 
 /** How to get the length of an outage, for a calibrated product whose outages were not measured. */

@@ -4,7 +4,7 @@ import { CALIBRATIONS, UNMODELED_FAULTS } from '../../src/catalog/products/calib
 import { settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
-import { isPlanned, traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
+import { countOf, isPlanned, mostCrashed, traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { arg, call, text } from '../../src/kernel/text.ts';
 import type { Findings, ProductGaps } from './findings.ts';
@@ -25,9 +25,10 @@ export function simulationModelOf(
 }
 
 export function productGaps(findings: Findings, input: SimulationToolRequest): ProductGaps {
-  const { product, calibration } = findings;
+  const { product, calibration, prepared } = findings;
   const model = simulationModelOf(findings, input);
-  if (isCleanRestart(findings)) return cleanRestartGaps(product?.title ?? 'the product');
+  if (isCleanRestart(findings))
+    return cleanRestartGaps(product?.title ?? 'the product', model?.undecidedShutdown?.(prepared.request.settings));
   if (product === undefined || model === undefined) return staleReads(findings);
   const { modeled: settings } = splitSettings(product, input.settings);
   const { title } = product;
@@ -35,11 +36,15 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
   const isCovered = calibration !== undefined && model.failoverVotes === undefined;
   const quorums =
     findings.siteLoss?.analysis === undefined
-      ? [checkCrashes(findings, product, { ...input, settings }, isCovered), checkPartition(findings, title, model)]
+      ? [
+          checkCrashes(findings, product, { ...input, settings }, isCovered || losesUnsavedData(findings)),
+          checkPartition(findings, title, model),
+        ]
       : [checkSiteLoss(findings, title)];
   const reads = staleReads(findings, settings);
   const faults = isCovered ? [] : unmodeledFaults(findings, product.id, title);
-  const unmodeled = present([...[...quorums, reads].flatMap((gaps) => gaps.unmodeled), ...faults, model.unmodeled]);
+  const inModel = [model.unmodeled, undecidedShutdown(findings, model)];
+  const unmodeled = present([...[...quorums, reads].flatMap((gaps) => gaps.unmodeled), ...faults, ...inModel]);
   const isStated = model.differs !== undefined && model.unmodeled === undefined && calibration === undefined;
   const differences = isStated ? [`The simulation differs from ${title}: ${model.differs}.`] : [];
   // Without a violation or an acknowledged write, there is no verdict that they could change.
@@ -67,11 +72,25 @@ function isCleanRestart({ isAboutProduct, product, prepared }: Findings): boolea
   );
 }
 
-function cleanRestartGaps(title: string): ProductGaps {
+/** Servers that save nothing lose their data when all of them restart, with or without a failover. */
+function losesUnsavedData({ prepared, example }: Findings): boolean {
+  const { nodes, settings } = prepared.request;
+  const restarts = requestedFaults(prepared).filter((fault) => isPlanned(fault) && fault.untilMs !== undefined);
+  const savesNothing = settings.shutdown_snapshot === 'false' && settings.persistent === 'false';
+  return savesNothing && example !== undefined && countOf(mostCrashed(restarts, nodes), nodes) >= nodes;
+}
+
+function undecidedShutdown({ prepared, example }: Findings, model: SimulationModel): string | undefined {
+  const hasShutdown = requestedFaults(prepared).some((fault) => fault.kind === 'crash' && isPlanned(fault));
+  return hasShutdown && example === undefined ? model.undecidedShutdown?.(prepared.request.settings) : undefined;
+}
+
+function cleanRestartGaps(title: string, unsaved: string | undefined): ProductGaps {
   return {
-    unmodeled: [
+    unmodeled: present([
       `A clean restart or switchover of ${title} is not simulated: a shutdown can save data or transfer leadership, but these runs do not follow its rules.`,
-    ],
+      unsaved,
+    ]),
     remedy: text`For a crash, use ${arg('scenario', 'leader-down')} or ${arg('scenario', 'one-node-down')}.`,
     ignoresViolations: 'clean_restart',
   };

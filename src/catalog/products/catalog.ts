@@ -60,7 +60,14 @@ export function findBaseProduct<S extends Facet>(input: string, facet: S): Produ
 function namedRelease(name: string, product: ProductFacet<'replication'>): Partial<ProductFacet<'replication'>> {
   const release = (product.releases ?? product.olderDefaults) && releaseIn(name, product);
   if (release === undefined) return {};
-  return { release, rules: (members, settings) => product.rules(members, settings, release) };
+  const { rules, simulation, continuingForks = [] } = product;
+  const fork = continuingForks.find((each) => name.toLowerCase().includes(each.toLowerCase()));
+  return {
+    release,
+    ...(fork !== undefined && { fork }),
+    rules: (members, settings) => rules(members, settings, release),
+    ...(simulation && { simulation: (settings, nodes) => simulation(settings, nodes, release) }),
+  };
 }
 
 function baseIdOf(input: string, facet: Facet): string | undefined {
@@ -269,8 +276,8 @@ function failOnName(input: string, facet: Facet): never {
 }
 
 /** Returns the named release, or else the one that the product's data describes, such as `etcd 3.6`. */
-export function releaseOf({ title, versions, release }: ProductFacet<Facet>): string {
-  return [title, ...(release === undefined ? versions.slice(-1) : [release])].join(' ');
+export function releaseOf({ title, versions, release, fork }: ProductFacet<Facet>): string {
+  return [fork ?? title, ...(release === undefined ? versions.slice(-1) : [release])].join(' ');
 }
 
 /**

@@ -19,6 +19,8 @@ export interface Configuration {
   readonly unrelated?: string;
   /** Replaces a setting whose name or value contains others. Returns undefined for an ordinary one. */
   readonly expand?: (name: string, value: string) => SettingValues | undefined;
+  /** Directives that a file may repeat, each time adding to a list. As a flag without a value, one is empty. */
+  readonly lists?: readonly string[];
   readonly memberList?: MemberList;
 }
 

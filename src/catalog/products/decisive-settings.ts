@@ -37,7 +37,14 @@ const INFORMAL: Configuration['decisive'] = {
     'votes weight': /^1$/,
     'voters weights': UNSET,
   },
-  durability: { fsync: ON },
+  durability: {
+    fsync: ON,
+    // Data that is kept only in memory, or on a volume that goes with its container, does not outlast a clean shutdown.
+    'persistence *persistence.enabled *persistentVolume.enabled *dataStorage.enabled':
+      /^(?!(?:false|off|no|none|disabled|0)$)/i,
+    'storage *storage.type *storage.medium': /^(?!(?:ephemeral|memory|in.?memory|tmpfs|emptyDir)$)/i,
+    '*emptyDir* *tmpfs ephemeral in_memory *inMemory.engineConfig* unlogged*': OFF,
+  },
   timing: { 'election_timeout* session_timeout failover_timeout*': UNSET },
   reads: {
     'cache cached client*cach* read*cache sticky* pin_* causal* read_from* read_your_writes*': OFF,
@@ -72,7 +79,8 @@ export function decisiveSettings(
   const list = configuredMembers(productId, unmodeled);
   const sections = settingSections(productId);
   return Object.entries(unmodeled).flatMap(([name, value]): DecisiveSetting[] => {
-    if (value === '') return [];
+    // An empty section still selects this kind of volume.
+    if (value === '' && !/emptyDir$/i.test(name)) return [];
     if (list?.hasRoles && topics.includes('roles') && list.names.includes(name)) return [{ name, topic: 'roles' }];
     const spelling = spellingOf(name, sections);
     const matches = (pattern: RegExp): boolean => spelling.suffixes.some((suffix) => pattern.test(suffix));

@@ -13,7 +13,7 @@ export function expandSettings(productId: string, given: SettingValues): Setting
   if (configuration === undefined) return given;
   const settings = new Map<string, SettingValue>();
   for (const [path, text] of Object.entries(given)) {
-    const parts = partsOf(path.replace(CONTAINER, ''), text).flatMap(([name, value]) =>
+    const parts = partsOf(path.replace(CONTAINER, ''), text, configuration.lists).flatMap(([name, value]) =>
       Object.entries(configuration.expand?.(name, String(value)) ?? { [name]: value }),
     );
     for (const [name, value] of parts) {
@@ -26,7 +26,7 @@ export function expandSettings(productId: string, given: SettingValues): Setting
 }
 
 /** Splits an embedded file, a command line, the query of a URL or `a=1;b=2`. */
-function partsOf(name: string, value: SettingValue): Entry[] {
+function partsOf(name: string, value: SettingValue, lists: readonly string[] = []): Entry[] {
   if (typeof value !== 'string') return [[name, value]];
   const text = unquote(value);
   const isFile = text.includes('\n');
@@ -36,9 +36,18 @@ function partsOf(name: string, value: SettingValue): Entry[] {
     const [, key, rest = ''] = ASSIGNMENT.exec(piece.replace(/\s#.*|\\$/, '')) ?? [];
     if (key === undefined) return [];
     if (rest.trim() !== '') return [[key, unquote(rest)]];
-    return piece.trim().startsWith('-') ? [[key, true]] : [];
+    return piece.trim().startsWith('-') ? [[key, lists.includes(key) ? '' : true]] : [];
   });
-  return parts.length === 0 ? [[name, text]] : parts;
+  return parts.length === 0 ? [[name, text]] : joinLists(parts, lists);
+}
+
+/** Joins the lines of a repeated directive with commas, as a list in the settings is joined. */
+function joinLists(parts: readonly Entry[], lists: readonly string[]): Entry[] {
+  const lines = Map.groupBy(parts, ([key]) => key);
+  return parts.map(([key, value]) => [
+    key,
+    lists.includes(key) ? (lines.get(key) ?? []).map(([, line]) => line).join() : value,
+  ]);
 }
 
 function unquote(text: string): string {

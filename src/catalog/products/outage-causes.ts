@@ -50,13 +50,20 @@ function explainPlanned(product: string, outage: SimulatedOutage, settings: Sett
 }
 
 /** Undefined unless Sentinel manages the failover. Any other loss in a planned failover is that of an unplanned one. */
-export function explainPlannedLoss({ faultClass }: SimulatedOutage, settings: Settings): Explanation | undefined {
+export function explainPlannedLoss(
+  { faultClass, median }: SimulatedOutage,
+  settings: Settings,
+): Explanation | undefined {
   if (settings.manager !== 'sentinel') return undefined;
+  const afterShutdown =
+    median.injected.fault.untilMs === undefined
+      ? 'the primary exits before its replicas have every write'
+      : 'the old primary restarts as a primary';
   return {
     cause:
       faultClass === 'switchover'
         ? 'the old primary accepts writes until the Sentinels make it a replica'
-        : 'the old primary restarts as a primary',
+        : afterShutdown,
     remedy: `To avoid the loss, before you ${faultClass === 'switchover' ? 'replace' : 'stop'} the primary, ${SENTINEL_SWITCHOVER}.`,
   };
 }
@@ -218,9 +225,10 @@ export function explainLoss(product: string, settings: Settings, restart?: Fault
   if (settings.manager === 'sentinel' && restart?.kind === 'crash') {
     const cause = 'the primary returns without its data before any failover, and the replicas copy it';
     // A restart that waits for the failover is no remedy, because the failover also loses writes.
-    return restart.losesDisk
-      ? { cause, remedy: 'To prevent the loss, keep its data on a persistent disk, with appendonly=yes.' }
-      : { cause: `with appendonly no, ${cause}`, remedy: 'To prevent the loss, use appendonly=yes.' };
+    if (restart.losesDisk)
+      return { cause, remedy: 'To prevent the loss, keep its data on a persistent disk, with appendonly=yes.' };
+    const unsaved = restart.isGraceful ? ' and no snapshot at a shutdown (save, shutdown-on-sigterm)' : '';
+    return { cause: `with appendonly no${unsaved}, ${cause}`, remedy: ENABLE_AOF };
   }
   const isUnclean = settings.unclean_election === 'true';
   if (isUnclean && settings.acks === 'all')
@@ -236,6 +244,11 @@ export function explainLoss(product: string, settings: Settings, restart?: Fault
   const remedy = `To prevent the loss, use ${isUnclean ? `${CLEAN_ELECTION}, ` : ''}${durable}.`;
   return { cause: UNREPLICATED, remedy, ...(['kafka', 'redpanda'].includes(product) && { replicas: 3 }) };
 }
+
+/** A server that first reads appendonly from its file at a restart finds no AOF, and starts empty. */
+const ENABLE_AOF =
+  'To prevent the loss, use appendonly=yes. Before any restart, run CONFIG SET appendonly yes on every server, ' +
+  'wait until INFO shows no AOF rewrite in progress or scheduled, and run CONFIG REWRITE.';
 
 const CLEAN_ELECTION = 'unclean.leader.election.enable=false';
 

@@ -50,6 +50,8 @@ export type ProductFacet<S extends Facet> = Facets[S] & {
   readonly versions: readonly string[];
   /** The release in the name by which the replication facet was found. */
   readonly release?: string;
+  /** The entry of `continuingForks` that has this release. */
+  readonly fork?: string;
 };
 
 /** Space-separated words or slugs. The id of a product stands for all its names. */

@@ -18,7 +18,7 @@ const NEUTRAL = /^(?:v|cluster|servers?|brokers?|replica|set|queues?|kraft|ha)?$
 /** `Kafka 3.6 on Kubernetes` gives 3.6. `Confluent 7.4` and `Kafka on Kubernetes 1.29` give undefined. */
 export function releaseIn(
   name: string,
-  { id, title, releaseNames = [], forks = {}, impliedByName = {} }: Product,
+  { id, title, releaseNames = [], continuingForks = [], forks = {}, impliedByName = {} }: Product,
 ): string | undefined {
   const fork = Object.keys(forks).find((each) => nameKey(name).includes(each));
   if (fork !== undefined) return forks[fork];
@@ -26,7 +26,7 @@ export function releaseIn(
   const words = slugify(name.slice(0, match?.index ?? 0)).split('-');
   const last = words.findLast((word) => !NEUTRAL.test(word) && !Object.hasOwn(impliedByName, word));
   if (last === undefined) return undefined;
-  const own = [...slugify(`${id} ${title}`).split('-'), nameKey(id), ...releaseNames];
+  const own = [...slugify(`${id} ${title}`).split('-'), nameKey(id), ...releaseNames, ...continuingForks.map(nameKey)];
   return own.some((word) => word.startsWith(last) || (last.length > 1 && word.endsWith(last))) ? match?.[1] : undefined;
 }
 

@@ -126,6 +126,8 @@ export interface SimulationModel {
   readonly differs?: string;
   /** A sentence about behavior under these settings that the model lacks, so that a clean run proves nothing. */
   readonly unmodeled?: string;
+  /** Like `unmodeled`, but only for a clean shutdown. `simulated` has the settings of the protocol. */
+  readonly undecidedShutdown?: (simulated: SettingValues) => string | undefined;
   /** The votes that a failover needs, if each node also runs a voter and the model has an ideal coordinator. */
   readonly failoverVotes?: { readonly needed: number; readonly voters: string };
   /** The replicas of one partition, if the product places each partition on some of its nodes. */
@@ -213,6 +215,8 @@ export interface Replication {
   readonly releases?: readonly ReleaseChange[];
   /** Other names that the product's own release number may follow. */
   readonly releaseNames?: readonly string[];
+  /** The titles of forks that continue the product's release numbers. */
+  readonly continuingForks?: readonly string[];
   /** The release at which each fork began. A fork numbers its own releases differently. */
   readonly forks?: Readonly<Record<string, string>>;
   /** The values that advice may suggest for a setting, if it is free text or has equivalent options. */
@@ -243,7 +247,8 @@ export interface Replication {
   readonly replicaReads?: Fact;
   /** The settings that the product's users mean by the name of a replication mode. */
   readonly replicationModes?: Readonly<Partial<Record<PartialReplicationConfig['replication'], SettingValues>>>;
-  readonly simulation?: (settings: SettingValues, nodes: number) => SimulationModel;
+  /** The catalog supplies `release`, as for `rules`. */
+  readonly simulation?: (settings: SettingValues, nodes: number, release?: string) => SimulationModel;
   /** Absent if majorities of the listed members do not decide a membership change. */
   readonly reconfiguration?: Reconfiguration;
   /** Present if the product removes or replaces failed voters. `rules` describes only simultaneous failures. */

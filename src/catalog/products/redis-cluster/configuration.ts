@@ -1,4 +1,5 @@
 import { type Configuration, OFF, ON } from '../configuration.ts';
+import { expandShutdownDirective, SNAPSHOT_SWITCHES } from '../redis/shutdown.ts';
 
 export const configuration: Configuration = {
   source: 'https://github.com/redis/redis/blob/7.0/redis.conf',
@@ -9,7 +10,9 @@ export const configuration: Configuration = {
       'cluster-replica-validity-factor cluster-slave-validity-factor': /^(?:0|[1-9]\d+)$/,
     },
     roles: { 'cluster-replica-no-failover cluster-slave-no-failover': OFF },
-    durability: { waitaof: OFF },
+    durability: { waitaof: OFF, ...SNAPSHOT_SWITCHES },
     reads: { 'replica-read-only slave-read-only replica-serve-stale-data slave-serve-stale-data': ON },
   },
+  expand: expandShutdownDirective,
+  lists: ['save'],
 };

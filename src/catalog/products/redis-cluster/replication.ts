@@ -14,6 +14,7 @@ import { arg, text } from '../../../kernel/text.ts';
 import { byDefault, usually } from '../likely-values.ts';
 import { REPLICAS_MAX } from '../placement.ts';
 import { redisConsistency, WAIT } from '../redis/consistency.ts';
+import { SHUTDOWN_OPTIONS, shutdownMechanisms, unsavedShutdown } from '../redis/shutdown.ts';
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { atLeast, candidates, groupOf, hasMajority, majorityOf, majorityVote, running, STOPS } from '../voting.ts';
@@ -53,6 +54,12 @@ export const replication: Replication = {
       settings: { mode: 'asynchronous', failover: 'none' },
       unmodeled: `A Redis Cluster master without a replica cannot fail over, so ${settings['cluster-require-full-coverage'] === true ? 'the whole cluster stops' : 'its slots are unavailable'} until that master returns. To simulate a failover, pass nodes=6 with one replica per master.`,
     }),
+    options: SHUTDOWN_OPTIONS,
+    mechanisms: (values) =>
+      values.appendonly === true || shutdownMechanisms(values, undefined).shutdown_snapshot !== false
+        ? {}
+        : { shutdown_snapshot: false },
+    undecidedShutdown: unsavedShutdown,
     differs: 'it covers one shard of the cluster',
   }),
   facts: [

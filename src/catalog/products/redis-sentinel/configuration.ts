@@ -1,5 +1,6 @@
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
 import { type Configuration, OFF, ON, POSITIVE, UNSET } from '../configuration.ts';
+import { expandShutdownDirective, SNAPSHOT_SWITCHES } from '../redis/shutdown.ts';
 
 export const configuration: Configuration = {
   source: 'https://github.com/redis/redis/blob/7.0/sentinel.conf',
@@ -10,11 +11,12 @@ export const configuration: Configuration = {
       'sentinel.monitor': UNSET,
     },
     roles: { 'replica-priority slave-priority': POSITIVE },
-    durability: { waitaof: OFF },
+    durability: { waitaof: OFF, ...SNAPSHOT_SWITCHES },
     reads: { 'replica-read-only slave-read-only replica-serve-stale-data slave-serve-stale-data': ON },
     timing: { 'master-reboot-down-after-period primary-reboot-down-after-period': OFF, 'min-slaves-max-lag': /^10$/ },
   },
-  expand: expandDirectives,
+  expand: (name, value) => expandShutdownDirective(name, value) ?? expandDirectives(name, value),
+  lists: ['save'],
 };
 
 const DIRECTIVE =

@@ -98,6 +98,14 @@ export const replication: Replication = {
   unmodeledEffects: ['wait'],
   ...redisConsistency,
   simulation,
+  continuingForks: ['Valkey'],
+  releases: [
+    {
+      release: '7.0',
+      adds: ['shutdown-timeout', 'shutdown-on-sigterm'],
+      source: 'https://github.com/redis/redis/blob/7.0/redis.conf',
+    },
+  ],
   facts: [
     fact(
       SOURCE,

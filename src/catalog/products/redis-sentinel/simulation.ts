@@ -1,5 +1,6 @@
 /** Maps the settings of Redis and Sentinel to the primary-backup protocol. The defaults are those of config.c. */
-import { flag, integer, type Setting, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { integer, type Setting, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { SHUTDOWN_OPTIONS, shutdownMechanisms, undecidedShutdown } from '../redis/shutdown.ts';
 import type { SimulationModel } from '../replication.ts';
 import { majorityOf } from '../voting.ts';
 
@@ -8,13 +9,12 @@ function seconds(name: string, defaultValue: number, description: string): Setti
 }
 
 const OPTIONS: readonly Setting[] = [
-  flag('appendonly', false)('logs every write to disk'),
-  { name: 'save', kind: 'text', default: '', form: 'pairs of seconds and changes', description: 'schedules snapshots' },
+  ...SHUTDOWN_OPTIONS,
   seconds('min-replicas-max-lag', 10, 'is the lag in seconds up to which a replica counts'),
   seconds('repl-diskless-sync-delay', 5, 'is the wait in seconds before a full resynchronization'),
 ];
 
-export function simulation(settings: SettingValues, nodes: number): SimulationModel {
+export function simulation(settings: SettingValues, nodes: number, release?: string): SimulationModel {
   const { quorum, sentinels, 'min-replicas-to-write': minReplicas } = settings;
   const total = Math.max(nodes, Number(sentinels));
   return {
@@ -38,8 +38,10 @@ export function simulation(settings: SettingValues, nodes: number): SimulationMo
         backup_silence_ms: 1000 * maxLag,
         persistent: values.appendonly === true,
         resync_ms: 1000 * Number(values['repl-diskless-sync-delay']),
+        ...shutdownMechanisms(values, release),
       };
     },
+    undecidedShutdown: (simulated) => undecidedShutdown(simulated, release),
     ...(sentinels !== 0 &&
       Number(sentinels) < nodes && {
         unmodeled: `The simulation runs a Sentinel on all ${nodes} nodes, not on ${sentinels}.`,

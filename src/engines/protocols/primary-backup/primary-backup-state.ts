@@ -56,6 +56,10 @@ export const SETTINGS = {
     [0, 50],
   )('is the number of Sentinels on the store node; each replica also runs one'),
   isPersistent: flag('persistent', true)('keeps the data of a sentinel replica across a crash'),
+  savesAtShutdown: flag('shutdown_snapshot', true)('saves the data of a sentinel replica in a clean shutdown'),
+  shutdownWaitMs: integer('shutdown_wait_ms', 10_000, [0, HOUR_MS])(
+    'is how long a sentinel primary waits for its backups in a clean shutdown',
+  ),
   resyncMs: integer('resync_ms', 0, [0, HOUR_MS])(
     'is the time until backups reconnect to a restarted sentinel primary',
   ),

@@ -6,7 +6,7 @@
  * Epochs belong to the replicas in turn, so an epoch names its primary, and a restarted primary needs no election.
  *
  * SENTINEL FAILOVER promotes a replica without a vote, and does not stop the old primary. At a shutdown, a primary waits
- * for its replicas and saves a snapshot, but starts no failover.
+ * for its replicas, but starts no failover. A server then saves a snapshot only if its settings ask for one.
  *
  * Not modeled: TILT mode, replica priorities and periodic snapshots.
  */
@@ -58,8 +58,6 @@ type HostStep = StepOf<Host>;
 const TICK_MS = { min: 53, max: 100 };
 /** The states wait_start, select_slave and send_slaveof_noone each take a tick. */
 const PROMOTION_TIMER = setTimer('poll', 3 * TICK_MS.min, 3 * TICK_MS.max);
-/** The default of shutdown-timeout, since Redis 7.0. */
-const SHUTDOWN_TIMEOUT_MS = 10_000;
 /** The other replicas are reconfigured after the next INFO confirms the promotion. */
 const INFO_PERIOD_MS = 1000;
 /** Sentinel converts an old primary to a replica only after four publish periods. */
@@ -112,24 +110,28 @@ function stepHost(before: Host, input: ManagerInput): HostStep {
   const { state, outputs } = stepSentinel(before, input) ?? replicate(before, input);
   const online = state.isResyncing ? 0 : (state.lead?.connected?.length ?? 0);
   const after = withWritable(state, online >= state.config.minBackups && state.shutdown === undefined);
-  if (after.shutdown === 'requested' && isDrained(after)) return withOutputs(save(after), ...outputs);
+  if (after.shutdown === 'requested' && isDrained(after)) return withOutputs(finishShutdown(after), ...outputs);
   // +switch-master resets the Sentinel's state.
   const hasSwitched = after.epoch !== before.epoch && after.phase !== 'starting';
   return { state: hasSwitched ? { ...after, ...MONITORING } : after, outputs };
 }
 
-function save(state: Host): HostStep {
-  const { epoch, joined, log, errant } = state;
+function finishShutdown(state: Host): HostStep {
+  const { epoch, joined, log, errant, config } = state;
+  const snapshot = { role: 'replica', epoch, joined, log, errant, isSaved: true } as const;
   return {
     state: { ...state, shutdown: 'granted' },
-    outputs: [{ kind: 'persist', durable: { role: 'replica', epoch, joined, log, errant, isSaved: true } }],
+    outputs: config.savesAtShutdown ? [{ kind: 'persist', durable: snapshot }] : [],
   };
 }
 
 function onCommand(state: Host, request: Request): HostStep | undefined {
   const { kind } = request.command;
+  const { shutdownWaitMs } = state.config;
   if (kind === 'shutdown')
-    return { state: { ...state, shutdown: 'requested' }, outputs: [setTimer('handover', SHUTDOWN_TIMEOUT_MS)] };
+    return shutdownWaitMs === 0
+      ? finishShutdown(state)
+      : { state: { ...state, shutdown: 'requested' }, outputs: [setTimer('handover', shutdownWaitMs)] };
   if (kind !== 'switchover') return undefined;
   const outputs = [...askStatus(state, peersOf(state)), PROMOTION_TIMER, respond(request, { status: 'ok' })];
   return { state: { ...state, phase: 'elected', statuses: [] }, outputs };
@@ -141,7 +143,7 @@ const TIMERS: Readonly<Record<string, (state: Host) => HostStep>> = {
   poll: advance,
   retry: (state) => unchanged<Host>({ ...state, phase: 'idle' }),
   convert: (state) => onSuperseded({ ...state, supersededBy: 0 } as Host, state.supersededBy) as HostStep,
-  handover: save,
+  handover: finishShutdown,
   resync: (state) => unchanged({ ...state, isResyncing: false }),
 };
 
