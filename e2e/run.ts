@@ -46,6 +46,7 @@ import { shutdownChecks } from './shutdown.ts';
 import { storeBugChecks } from './store-bugs.ts';
 import { storeChecks } from './stores.ts';
 import { sweepChecks } from './sweep.ts';
+import { sentinelChecks, switchoverChecks } from './switchover.ts';
 import { temporalChecks } from './temporal.ts';
 import { twoPhaseCommitChecks } from './two-phase-commit.ts';
 import { windowsChecks } from './windows.ts';
@@ -53,6 +54,7 @@ import { windowsChecks } from './windows.ts';
 /** Suites that need real servers or other toolchains, and so do not run in CI. */
 const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string, string>) => readonly Check[]>> = {
   recovery: recoveryChecks,
+  switchover: switchoverChecks,
   audit: auditChecks,
   designs: designChecks,
   stores: storeChecks,
@@ -111,6 +113,7 @@ async function main(scratch: string): Promise<number> {
     ...diagramChecks(context),
     ...recordChecks(context),
     ...retryServerChecks(context),
+    ...sentinelChecks(scratch),
   ];
   const selected =
     name === '' ? checks.filter(({ isOptIn }) => isOptIn !== true) : filterChecks(checks, name === 'all' ? '' : name);

@@ -112,7 +112,7 @@ function requestFor(scenario: string, brokers: readonly Machine[], lost: readonl
   return { system: 'kafka', version: KAFKA_VERSION, scenario, topology };
 }
 
-async function createTopic(broker: Machine, assignment: string): Promise<void> {
+export async function createTopic(broker: Machine, assignment: string): Promise<void> {
   const topic = `--create --if-not-exists --topic orders --replica-assignment ${assignment}`;
   await awaitSuccess(broker, `kafka-topics.sh ${bootstrapFlag(broker)} ${topic}`);
 }
@@ -130,7 +130,7 @@ function write(broker: Machine, first: number, last: number): Promise<void> {
   return expectSuccess(broker, `${records} | kafka-console-producer.sh ${bootstrapFlag(broker)} ${flags}`);
 }
 
-async function read(broker: Machine): Promise<readonly number[]> {
+export async function read(broker: Machine): Promise<readonly number[]> {
   const topic = `${bootstrapFlag(broker)} --topic orders`;
   const ends = await awaitSuccess(broker, `kafka-get-offsets.sh ${topic} | paste -s | grep 'orders:0:.*orders:1:'`);
   let output = '';

@@ -56,7 +56,7 @@ function recordsOutageOf([scenario, disk]: Outage): RecordsOutage {
   };
 }
 
-async function withCluster<T>(scratch: string, use: (nodes: Nodes) => Promise<T>): Promise<T> {
+export async function withCluster<T>(scratch: string, use: (nodes: Nodes) => Promise<T>): Promise<T> {
   const [store, ...nodes] = createMachines(scratch, 'pg', 4) as [Machine, ...Nodes];
   for (const folder of [dirname(scratch), scratch]) chmodSync(folder, 0o755);
   try {
@@ -212,7 +212,7 @@ function topologyOf(machines: readonly Machine[]): { readonly nodes: readonly ob
 }
 
 /** All Unix sockets share one folder, so each node needs its own port. */
-function portOf(machines: readonly Machine[], machine: Machine): number {
+export function portOf(machines: readonly Machine[], machine: Machine): number {
   return FIRST_PORT + machines.indexOf(machine);
 }
 

@@ -176,7 +176,7 @@ export async function startRedisCluster(machines: readonly Machine[], settings: 
   }
 }
 
-async function replicaOf(master: Machine, machines: readonly Machine[]): Promise<Machine> {
+export async function replicaOf(master: Machine, machines: readonly Machine[]): Promise<Machine> {
   const { stdout } = await runOn(master, `${cli(master)} INFO replication`);
   const replica = machines.find(({ address }) => stdout.includes(`ip=${address},`));
   expectThat(replica !== undefined, `${master.name} has no replica:\n${stdout}`);

@@ -80,7 +80,7 @@ async function recover(machines: readonly Machine[], affected: readonly Machine[
   return `${steps} steps, ${NODES} nodes on all three, ZooKeeper ${request.version}`;
 }
 
-async function startEnsemble(
+export async function startEnsemble(
   machines: readonly Machine[],
   settingsOf: (machine: Machine) => readonly string[] = () => [],
 ): Promise<void> {
@@ -107,7 +107,7 @@ function install(machine: Machine, machines: readonly Machine[], extra: readonly
   installUnit(machine, 'zookeeper', { run: `exec ${program} "$MACHINE/zoo.cfg"` });
 }
 
-function client({ address }: Machine): string {
+export function client({ address }: Machine): string {
   return `/usr/share/zookeeper/bin/zkCli.sh -server ${address}:${PORT}`;
 }
 

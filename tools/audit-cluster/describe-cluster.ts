@@ -178,5 +178,11 @@ export function describeRestartPlan({ restart, now, cluster: { nodes, groups } }
   const subset = nodes.some(({ hasUnknownLoad }) => hasUnknownLoad === true)
     ? listNames(batches.flat().map((node) => nodes[node]?.name ?? ''))
     : `the ${needing === undefined ? 'observed' : 'other'} nodes`;
-  return { warnings: [refusal, repair], plan: `A rolling restart${isPartial ? ` of ${subset}` : ''} takes ${count}.` };
+  const plan = `A rolling restart${isPartial ? ` of ${subset}` : ''} takes ${count}.`;
+  // A leader that restarts in place can return without its data, which its replicas then copy.
+  const hasLeader = batches.flat().some((node) => nodes[node]?.restartsLast === true);
+  return {
+    warnings: [refusal, repair],
+    plan: hasLeader ? `${plan} Switch each leader over to a replica before you restart it.` : plan,
+  };
 }

@@ -111,7 +111,10 @@ export function describeAvailability(findings: Findings): Availability | undefin
 function explainLossIn(outage: ReportedOutage, findings: Findings): LossExplanation | undefined {
   const { source, planned } = outage;
   if (isRestart(outage)) return explainWriteLoss(findings, source.median.injected.fault);
-  return (planned && explainPlannedLoss(source, findings.prepared.request.settings)) ?? explainWriteLoss(findings);
+  return (
+    (planned && explainPlannedLoss(findings.product ?? {}, source, findings.prepared.request.settings)) ??
+    explainWriteLoss(findings)
+  );
 }
 
 /** How to get the length of an outage, for a calibrated product whose outages were not measured. */
@@ -248,7 +251,7 @@ function explainTiming(outage: ReportedOutage, findings: Findings): Explanation 
   const { source } = outage;
   const isTimed = calibration !== undefined && !lacksReplicas(outage, findings);
   const timeout =
-    product && ((isTimed && explainOutage(product.id, source, settings)) || explainDemotion(source, settings));
+    product && ((isTimed && explainOutage(product, source, settings)) || explainDemotion(source, settings));
   return timeout ?? explainStall(outage, findings);
 }
 

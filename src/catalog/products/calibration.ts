@@ -79,7 +79,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
         'In a switchover or a shutdown, the primary stops PostgreSQL and then removes the leader key, so that no standby waits for ttl.',
       ),
       shutdown: 'the primary stops PostgreSQL and releases the leader key, and a standby is promoted',
-      switchover: 'the primary stops PostgreSQL and releases the leader key, and a standby is promoted',
+      switchover: 'patronictl switchover stops the primary and releases the leader key, and a standby is promoted',
       waitsForSuccessor: true,
     },
     premise: fact(

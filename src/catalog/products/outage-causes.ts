@@ -5,6 +5,7 @@ import type { FaultClass } from '../../engines/simulator/outages/fault-class.ts'
 import type { SimulatedOutage } from '../../engines/simulator/outages/measure-outages.ts';
 import { formatSeconds } from '../../kernel/outage.ts';
 import { CALIBRATIONS } from './calibration.ts';
+import { type NamedRelease, sentinelSwitchover } from './redis-sentinel/switchover.ts';
 
 export interface Explanation {
   /** A clause. */
@@ -19,24 +20,24 @@ export interface Explanation {
 
 /** The settings of the simulated protocol. */
 type Settings = Readonly<Record<string, string>>;
+type Product = NamedRelease & { readonly id: string };
 type Explainer = (outage: SimulatedOutage, settings: Settings) => Explanation | undefined;
 
 const seconds = (ms: string | number | undefined): string => formatSeconds(Number(ms) / 1000);
 
 /** Undefined if no timeout of the product decided the length of the outage. */
-export function explainOutage(product: string, outage: SimulatedOutage, settings: Settings): Explanation | undefined {
+export function explainOutage(product: Product, outage: SimulatedOutage, settings: Settings): Explanation | undefined {
   if (outage.median.isOngoing) return undefined;
   return isPlanned(outage.median.injected.fault)
     ? explainPlanned(product, outage, settings)
-    : EXPLAINERS[product]?.(outage, settings);
+    : EXPLAINERS[product.id]?.(outage, settings);
 }
 
 const PLANNED_REMEDY = 'Writes in progress can fail, so clients must retry.';
-const SENTINEL_SWITCHOVER = 'pause its writes (CLIENT PAUSE with WRITE), and then run SENTINEL FAILOVER';
 
-function explainPlanned(product: string, outage: SimulatedOutage, settings: Settings): Explanation | undefined {
+function explainPlanned(product: Product, outage: SimulatedOutage, settings: Settings): Explanation | undefined {
   const { faultClass, median } = outage;
-  const planned = CALIBRATIONS[product]?.planned;
+  const planned = CALIBRATIONS[product.id]?.planned;
   const cause = faultClass === 'switchover' ? planned?.switchover : planned?.shutdown;
   const waitsForFollowers = settings.timers !== 'kraft' || settings.acks === 'all' || faultClass !== 'switchover';
   if (cause === undefined || faultClass === 'follower_stopped' || !waitsForFollowers) return undefined;
@@ -46,11 +47,15 @@ function explainPlanned(product: string, outage: SimulatedOutage, settings: Sett
     median.leaderAfter === median.injected.leader
       ? `the primary returns within down-after-milliseconds (${seconds(settings.lease_ms)})`
       : `the Sentinels wait for down-after-milliseconds (${seconds(settings.lease_ms)})`;
-  return { cause: `${cause}, and ${wait}`, remedy: `Before you stop the primary, ${SENTINEL_SWITCHOVER}.` };
+  return {
+    cause: `${cause}, and ${wait}`,
+    remedy: `Before you stop the primary, replace it: ${sentinelSwitchover(product)}`,
+  };
 }
 
 /** Undefined unless Sentinel manages the failover. Any other loss in a planned failover is that of an unplanned one. */
 export function explainPlannedLoss(
+  product: NamedRelease,
   { faultClass, median }: SimulatedOutage,
   settings: Settings,
 ): Explanation | undefined {
@@ -64,7 +69,7 @@ export function explainPlannedLoss(
       faultClass === 'switchover'
         ? 'the old primary accepts writes until the Sentinels make it a replica'
         : afterShutdown,
-    remedy: `To avoid the loss, before you ${faultClass === 'switchover' ? 'replace' : 'stop'} the primary, ${SENTINEL_SWITCHOVER}.`,
+    remedy: `To avoid the loss, ${faultClass === 'switchover' ? '' : 'replace the primary before you stop it: '}${sentinelSwitchover(product)}`,
   };
 }
 

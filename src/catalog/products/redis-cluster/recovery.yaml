@@ -46,7 +46,7 @@ phrases:
 restartGuard:
   action: >-
     Verify that {{name}} owns no slots, or is running with appendonly yes; its replicas would copy whatever it loads. For a running master, first run
-    CLUSTER FAILOVER on its replica. For a master that is down, use the scenario member-lost
+    CLUSTER FAILOVER on its replica, and repeat it if the replica is not the master after 6 s. For a master that is down, use the scenario member-lost
   purpose: precondition
   command: '{ {{has_no_slots}} || {{redis}} INFO persistence | grep -q aof_enabled:1; } && echo safe to restart'
   expect: safe to restart

@@ -54,8 +54,10 @@ phrases:
     elif [ "${AT:-0}" -gt "$1" ]; then echo "disk: offset $AT, replica $1"; else echo "replica: offset $1, disk ${AT:-0}"; fi;; esac; fi
 restartGuard:
   action: >-
-    Verify that {{name}} is a replica, or is running with appendonly yes; replicas copy whatever their master loads. For a running master, first run
-    SENTINEL FAILOVER. For a master that is down, use the scenario member-lost
+    Verify that {{name}} is a replica, or is running with appendonly yes; replicas copy whatever their master loads. For a master that is down, use the scenario
+    member-lost. For a running master, first replace it: reject writes on it with CONFIG SET min-replicas-max-lag 10 and CONFIG SET
+    min-replicas-to-write 100, wait until every replica reaches its current master_repl_offset, and run SENTINEL FAILOVER {{master_name}}. When it is a
+    replica, undo both settings and run CONFIG REWRITE. Its clients get errors until then, for 10 to 15 s
   purpose: precondition
   command: "{ {{redis}} INFO | grep -qE '^(role:slave|aof_enabled:1)' || { {{is_known_replica}} && {{was_replica}}; }; } && echo safe to restart"
   expect: safe to restart
