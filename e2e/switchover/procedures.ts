@@ -64,7 +64,8 @@ export async function tryProcedures(cluster: RunningCluster): Promise<string> {
     await measure('switchover, lagging', whileLagging(switchOver));
     await measure(`${shutdown}, lagging`, whileLagging(restartLeader));
   }
-  if (control !== undefined) await measure(`control, ${control.name}`, (_, { leader, followers }) => control.run(leader, followers), true);
+  if (control !== undefined)
+    await measure(`control, ${control.name}`, (_, { leader, followers }) => control.run(leader, followers), true);
   return [`${productById(cluster.system).title} ${cluster.version}`, ...lines].join('\n      ');
 }
 
