@@ -53,7 +53,7 @@ const STEPS: readonly Step[] = [
     },
   ],
   [/^run (CLIENT PAUSE \d+ WRITE)/, ({ cluster }, command) => send(cluster.primary, command)],
-  [/^wait until every replica reaches its current master_repl_offset/, ({ cluster }) => awaitOffset(cluster)],
+  [/^Wait until every replica reaches its current master_repl_offset/, ({ cluster }) => awaitOffset(cluster)],
   [
     /^run (SENTINEL FAILOVER <name>(?: COORDINATED)?)/,
     ({ cluster }, command) => send(cluster.sentinels[0] as Server, command.replace('<name>', MASTER_NAME)),

@@ -10,7 +10,7 @@ const shutdown = (nodes: string[], untilMs?: number) => ({
 });
 const SENTINEL = { system: 'redis-sentinel', nodes: 3, runs: 1 };
 const RESTART = { ...SENTINEL, ...shutdown(['leader'], 5000) };
-const UNSAVED = /with appendonly no and no snapshot at a shutdown \(save, shutdown-on-sigterm\)/i;
+const UNSAVED = /with appendonly no and no shutdown snapshot \(save, shutdown-on-sigterm\)/i;
 
 test.each([
   [{ save: '' }],

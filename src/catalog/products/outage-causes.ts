@@ -232,7 +232,7 @@ export function explainLoss(product: string, settings: Settings, restart?: Fault
     // A restart that waits for the failover is no remedy, because the failover also loses writes.
     if (restart.losesDisk)
       return { cause, remedy: 'To prevent the loss, keep its data on a persistent disk, with appendonly=yes.' };
-    const unsaved = restart.isGraceful ? ' and no snapshot at a shutdown (save, shutdown-on-sigterm)' : '';
+    const unsaved = restart.isGraceful ? ' and no shutdown snapshot (save, shutdown-on-sigterm)' : '';
     return { cause: `with appendonly no${unsaved}, ${cause}`, remedy: ENABLE_AOF };
   }
   const isUnclean = settings.unclean_election === 'true';

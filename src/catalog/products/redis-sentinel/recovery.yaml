@@ -56,7 +56,7 @@ restartGuard:
   action: >-
     Verify that {{name}} is a replica, or is running with appendonly yes; replicas copy whatever their master loads. For a master that is down, use the scenario
     member-lost. For a running master, first replace it: reject writes on it with CONFIG SET min-replicas-max-lag 10 and CONFIG SET
-    min-replicas-to-write 100, wait until every replica reaches its current master_repl_offset, and run SENTINEL FAILOVER {{master_name}}. When it is a
+    min-replicas-to-write 100. Wait until every replica reaches its current master_repl_offset, and run SENTINEL FAILOVER {{master_name}}. When it is a
     replica, undo both settings and run CONFIG REWRITE. Its clients get errors until then, for 10 to 15 s
   purpose: precondition
   command: "{ {{redis}} INFO | grep -qE '^(role:slave|aof_enabled:1)' || { {{is_known_replica}} && {{was_replica}}; }; } && echo safe to restart"

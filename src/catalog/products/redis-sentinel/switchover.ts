@@ -17,8 +17,8 @@ export function sentinelSwitchover({ release, fork }: NamedRelease): string {
     return `run ${COORDINATED}, and wait until the Sentinels name the new primary. Writes pause until a replica has caught up.`;
   // With min-replicas-max-lag 0, a server ignores min-replicas-to-write.
   return (
-    'reject writes on the primary with CONFIG SET min-replicas-max-lag 10 and CONFIG SET min-replicas-to-write 100, ' +
-    'wait until every replica reaches its current master_repl_offset, and run SENTINEL FAILOVER <name>. ' +
+    'reject writes on the primary with CONFIG SET min-replicas-max-lag 10 and CONFIG SET min-replicas-to-write 100. ' +
+    'Wait until every replica reaches its current master_repl_offset, and run SENTINEL FAILOVER <name>. ' +
     'When it is a replica, undo both settings and run CONFIG REWRITE. Its clients get errors until then, for 10 to 15 s.' +
     (release === undefined ? ` From Valkey 9.0, ${COORDINATED} replaces these steps.` : '')
   );

@@ -62,7 +62,7 @@ export function shutdownMechanisms(values: SettingValues, release: string | unde
 /** For a product whose shutdown is not simulated. `simulated` has `shutdown_snapshot` only if no file keeps the data. */
 export function unsavedShutdown(simulated: SettingValues): string | undefined {
   if (simulated.shutdown_snapshot !== 'false') return undefined;
-  return 'With appendonly no and no snapshot at a shutdown (save, shutdown-on-sigterm), a master that restarts before a failover loses its data, and its replicas copy it.';
+  return 'With appendonly no and no shutdown snapshot (save, shutdown-on-sigterm), a master that restarts before a failover loses its data, and its replicas copy it.';
 }
 
 /** An older server drops the default schedule when it reads any configuration, so an omitted `save` is ambiguous. */
