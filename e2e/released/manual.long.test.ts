@@ -24,8 +24,12 @@ test.for([...new Set(released.map(({ page }) => page))])('%s', (page, { skip }) 
   const expected = released
     .filter((each) => each.page === page)
     .map((each) => {
-      const lacks = BREAKS.filter(({ commands }) => commands.includes(each.command)).flatMap(({ lacks }) => lacks);
-      return { ...each, fields: expect.arrayContaining(each.fields.filter((field) => !lacks.includes(field))) };
+      const { lacks = [], outcome } = BREAKS.find(({ commands }) => commands.includes(each.command)) ?? {};
+      return {
+        ...each,
+        ...outcome,
+        fields: expect.arrayContaining(each.fields.filter((field) => !lacks.includes(field))),
+      };
     });
   expect(manual.follow(page)).toEqual(expected);
 });

@@ -18,16 +18,18 @@ type Subject = Pick<Findings, 'product' | 'prepared'>;
 export function gapsBeforeRuns(subject: Subject, input: SimulationToolRequest): ProductGaps | undefined {
   const { product, prepared } = subject;
   if (product === undefined) return undefined;
+  const model = simulationModelOf(subject, input);
   if (isUnmodeledShutdown(subject))
     return {
       unmodeled: [
         `A clean restart or switchover of ${product.title} is not simulated: a shutdown can save data or transfer leadership.`,
       ],
+      conditions: [model?.undecidedShutdown?.(prepared.request.settings)],
       remedy: text`For a crash, use ${arg('scenario', 'leader-down')} or ${arg('scenario', 'one-node-down')}.`,
     };
   if (mayBeUnsafe(prepared)) return undefined;
   const faults = unmodeledFaults({ prepared, example: undefined }, product.id, product.title);
-  const unmodeled = present([...faults, simulationModelOf(subject, input)?.unmodeled]);
+  const unmodeled = present([...faults, model?.unmodeled]);
   if (unmodeled.length === 0) return undefined;
   const conditions = input.down === undefined ? [] : describeOutage(input, prepared.request.nodes);
   return { unmodeled, conditions, remedy: faults.length > 0 ? TEST_REAL_SERVERS : undefined };

@@ -4,7 +4,7 @@ import { UNMODELED_FAULTS } from '../../src/catalog/products/calibration.ts';
 import { settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { splitSettings } from '../../src/catalog/products/settings.ts';
-import { traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
+import { countOf, isPlanned, mostCrashed, traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { call, text } from '../../src/kernel/text.ts';
 import type { Findings, ProductGaps } from './findings.ts';
@@ -35,11 +35,15 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
   const isCovered = calibration !== undefined && model.failoverVotes === undefined;
   const quorums =
     findings.siteLoss?.analysis === undefined
-      ? [checkCrashes(findings, product, { ...input, settings }, isCovered), checkPartition(findings, title, model)]
+      ? [
+          checkCrashes(findings, product, { ...input, settings }, isCovered || losesUnsavedData(findings)),
+          checkPartition(findings, title, model),
+        ]
       : [checkSiteLoss(findings, title)];
   const reads = staleReads(findings, settings);
   const faults = isCovered ? [] : unmodeledFaults(findings, product.id, title);
-  const unmodeled = present([...[...quorums, reads].flatMap((gaps) => gaps.unmodeled), ...faults, model.unmodeled]);
+  const inModel = [model.unmodeled, undecidedShutdown(findings, model)];
+  const unmodeled = present([...[...quorums, reads].flatMap((gaps) => gaps.unmodeled), ...faults, ...inModel]);
   const isStated = model.differs !== undefined && model.unmodeled === undefined && calibration === undefined;
   const differences = isStated ? [`The simulation differs from ${title}: ${model.differs}.`] : [];
   // Without a violation or an acknowledged write, there is no verdict that they could change.
@@ -55,6 +59,19 @@ export function productGaps(findings: Findings, input: SimulationToolRequest): P
     isNotLinearizable: reads.isNotLinearizable === true,
     staleReads: reads.staleReads,
   };
+}
+
+/** Servers that save nothing lose their data when all of them restart, with or without a failover. */
+function losesUnsavedData({ prepared, example }: Findings): boolean {
+  const { nodes, settings } = prepared.request;
+  const restarts = requestedFaults(prepared).filter((fault) => isPlanned(fault) && fault.untilMs !== undefined);
+  const savesNothing = settings.shutdown_snapshot === 'false' && settings.persistent === 'false';
+  return savesNothing && example !== undefined && countOf(mostCrashed(restarts, nodes), nodes) >= nodes;
+}
+
+function undecidedShutdown({ prepared, example }: Findings, model: SimulationModel): string | undefined {
+  const hasShutdown = requestedFaults(prepared).some((fault) => fault.kind === 'crash' && isPlanned(fault));
+  return hasShutdown && example === undefined ? model.undecidedShutdown?.(prepared.request.settings) : undefined;
 }
 
 export function unmodeledFaults(
