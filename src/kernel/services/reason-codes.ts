@@ -178,6 +178,11 @@ export const REASON_CODES = {
     cause: 'A case had no result.',
     fix: 'Look up its code, listed under "Undecided".',
   },
+  'scan/late_job': {
+    cause:
+      'A request leads to an outside call, or to its retry, [after more than a day](reference/scan.md#scheduled-jobs).',
+    fix: 'Shorten the delay or the period of the job with a setting under `env`. For a call that recurs, write a check.',
+  },
   'scan/no_baseline': {
     cause: 'The revision of `since` did not start, so a finding may be new or existing.',
     fix: 'Correct the error in the summary. A revision with other packages or a build needs [`upgrade.install`](upgrades.md).',

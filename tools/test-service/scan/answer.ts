@@ -25,7 +25,7 @@ const ASSUMPTIONS = [
   `a request races with itself, also at a limit that ${REPEATS_MAX} repetitions reach, for another user, with another unique value and with the fields of a PATCH split, and with the next conflicting request or job of each operation`,
   'two requests that change different data conflict in the same way for every user who sends them',
   'the serial orders are correct',
-  'a request is killed between its writes and paused under a lock, and gets the other faults only if it changes something at a stub',
+  'a request is killed between its writes and paused under a lock, and gets the other faults only if it, or its job within a day, changes something at a stub',
 ];
 
 interface ScanObservations {

@@ -21,6 +21,7 @@ import type { ServicePlan } from '../model/service-plan.ts';
 import { hasBroker } from '../model/store-views.ts';
 import type { UpgradePlan } from '../model/upgrade-plan.ts';
 import { findEscapeObstacle } from '../oracles/escapes.ts';
+import { runIdlePeriod } from './deployment/boot.ts';
 import { type Deployment, ExecutorContext, type ExecutorOptions, type RunRequest } from './deployment/deployment.ts';
 import { RolloutDeployment } from './deployment/rollout-deployment.ts';
 import { ServiceDeployment, type StartingPoint } from './deployment/service-deployment.ts';
@@ -29,12 +30,19 @@ import { ProcessReuse, type Repeated, type ReuseOptions } from './reuse/process-
 import type { RunOptions } from './scheduling/execution.ts';
 import { pathsOf } from './time/deferred-work.ts';
 import { type Footprint, IdleWork } from './time/idle-work.ts';
-import { QUIET_MS_MAX } from './time/progress.ts';
+import { MINUTE_MS, QUIET_MS_MAX } from './time/progress.ts';
 
 const NO_ACTIONS = { order: [], deviations: [] };
+/** One jump fires every weekly and monthly timer. The further ones let a worker fetch the job that such a timer enqueues. */
+const LOOKAHEAD_JUMPS_MS = [32 * 24 * 60 * MINUTE_MS, MINUTE_MS, MINUTE_MS];
 
 export type ExecuteOptions = RunOptions & ReuseOptions;
 export type Executed = Repeated<ServiceRun>;
+
+/** The work that follows the end of a run. */
+export interface Lookahead extends Pick<ServiceRun, 'calls'> {
+  readonly exchanges: readonly Exchange[];
+}
 
 export class Executor {
   readonly testbed: Testbed;
@@ -106,6 +114,16 @@ export class Executor {
     if (!reuse.needsRestart(request)) return { ...executed, all: executed.all.filter((each) => each.scope === scope) };
     const result = { ...executed.result, snapshot: undefined };
     return { ...executed, result, all: [result] };
+  }
+
+  /** Continues the last run for a month. A broker needs too many steps for that. */
+  async lookAhead(): Promise<Lookahead> {
+    const { testbed } = this;
+    if (hasBroker(testbed.spec)) return { exchanges: [], calls: [] };
+    const earlier = testbed.calls().length;
+    const { supervisor } = this.service().startingPoint;
+    const exchanges = await this.measure('run', 'idle', () => runIdlePeriod(supervisor, LOOKAHEAD_JUMPS_MS));
+    return { exchanges, calls: testbed.calls().slice(earlier) };
   }
 
   /** Sends requests after the setup. `send` may be called more than once. */

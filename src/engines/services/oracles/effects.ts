@@ -14,15 +14,25 @@ const IDEMPOTENT_METHODS = ['PUT', 'DELETE'];
 const IDEMPOTENCY_KEY = /idempotency.?key/i;
 
 /** `once` is a run of the request without a fault. */
-export function effectChecks(once: ServiceRun): Check[] {
+export function effectChecks(once: ServiceRun, endpoints: readonly string[]): Check[] {
   return [...Map.groupBy(outsideEffects(once), endpointOf)].flatMap(([endpoint, calls]) =>
-    checksOf(endpoint, calls.length),
+    endpoints.includes(endpoint) ? checksOf(endpoint, calls.length) : [],
   );
 }
 
 /** Without an idempotency key or a harmless second copy, a duplicate after a retry would be the client's own doing. */
-export function promisesIdempotency(actions: readonly Action[], once: ServiceRun, twice: ServiceRun): boolean {
-  return outsideEffects(twice).length === outsideEffects(once).length || IDEMPOTENCY_KEY.test(JSON.stringify(actions));
+export function promisesIdempotency(
+  actions: readonly Action[],
+  [once, twice]: readonly [ServiceRun, ServiceRun],
+  endpoints: readonly string[],
+): boolean {
+  // The second copy may also call another endpoint, whereas the number of heartbeats says nothing.
+  const others = outsideEffects(once)
+    .map(endpointOf)
+    .filter((each) => !endpoints.includes(each));
+  const countIn = (run: ServiceRun): number =>
+    outsideEffects(run).filter((call) => !others.includes(endpointOf(call))).length;
+  return countIn(twice) === countIn(once) || IDEMPOTENCY_KEY.test(JSON.stringify(actions));
 }
 
 export function noteOfEffect(run: ServiceRun, once: ServiceRun): NoteReason | undefined {
@@ -35,12 +45,14 @@ export function noteOfEffect(run: ServiceRun, once: ServiceRun): NoteReason | un
   if (outsideEffects(run).some((each) => !usual.map(endpointOf).includes(endpointOf(each)))) return 'compensated';
   if (when !== 'finally') return undefined;
   if (responseOf(run) !== responseOf(once)) return 'reported';
-  const isLost = ({ target, name }: Exchange): boolean =>
-    target === call.stub && name === maskValues(`${call.method} ${call.path}`);
-  return hasRecordedFailure(run, once, isLost) ? 'job-failed' : undefined;
+  return hasRecordedFailure(run, once, isExchangeOf(call)) ? 'job-failed' : undefined;
 }
 
-export function outsideEffects({ calls }: ServiceRun): CallRow[] {
+export function isExchangeOf({ stub, method, path }: CallRow): (exchange: Exchange) => boolean {
+  return ({ target, name }) => target === stub && name === maskValues(`${method} ${path}`.trim());
+}
+
+export function outsideEffects({ calls }: Pick<ServiceRun, 'calls'>): CallRow[] {
   return calls.filter(
     ({ replayed, status, method }) => !replayed && Number(status) < 400 && !/^(?:GET|HEAD)$/.test(method),
   );

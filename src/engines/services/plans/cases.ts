@@ -139,7 +139,7 @@ class CasePlanner {
   }
 
   casesOf(first: Step, candidates = this.requests): ScanCase[] {
-    const { faultyStubs, hasWorkers, hasKills, usage } = this.options;
+    const { faultyStubs, hasKills, usage } = this.options;
     const name = this.nameOf(first);
     // Data that page views write may be a metered balance, so it only lowers the priority of these cases.
     const isMain = hasMainEffect(first, { ...usage, incidental: this.sessions });
@@ -150,8 +150,8 @@ class CasePlanner {
     const operations = { ...copies.operations, C: [name] };
     const cases: ScanCase[] = [{ ...copies, operations, kind: 'race', name: `${name} twice`, pass }];
     const hasCall = effectsOf(first.work).some(({ target }) => faultyStubs.includes(target));
-    // A job may call a stub long after the replay has moved on.
-    if (hasCall || (isMain && isNew && hasWorkers && faultyStubs.length > 0))
+    // A job may call a stub long after the replay has moved on, in a worker or in a timer of the service.
+    if (hasCall || (isMain && isNew && faultyStubs.length > 0))
       cases.push({ ...single, kind: 'effects', name: `${name} with a fault`, pass: PASS.other });
     if (isMain && isNew) {
       cases.push(

@@ -1,9 +1,9 @@
 /** Prepares the search of one case, runs it in visits, and decides whether it covered the case. */
 
+import { formatList } from '../../../kernel/format.ts';
 import { itemAt } from '../../../kernel/invariant.ts';
 import type { Reason, ReasonCode } from '../../../kernel/services/reason-codes.ts';
 import { spellText, text } from '../../../kernel/text.ts';
-import type { AttemptOptions } from '../execution/confirmation/runner.ts';
 import { A_DAY } from '../execution/confirmation/runner.ts';
 import type { Executor } from '../execution/executor.ts';
 import { involvesJob, type Merging } from '../execution/time/state-merging.ts';
@@ -19,6 +19,7 @@ import { isGet, type Step } from '../recording/step.ts';
 import type { SearchEvent } from '../search/events.ts';
 import { incompleteCode, interleavingRequirements } from '../search/incomplete.ts';
 import { type RaceOptions, RaceSearch, type Repetition } from '../search/race-search.ts';
+import { findOutsideCalls, hasRarePoll, hasRecordedCalls, type OutsideCalls, type RunAlone } from './outside-calls.ts';
 import { delayOfJob, hasLateCommit, hasWritingRefusal, lateWritesOf, mayWriteBeforeJob } from './preconditions.ts';
 
 /** A request is repeated this often in search of a limit, which finds those of up to ten. */
@@ -68,6 +69,7 @@ export class CaseSearch {
   private racesJobs = true;
   private isLastVisit = false;
   private needsThirdCopy = false;
+  private calls: OutsideCalls | undefined;
 
   constructor(subject: ScanCase, context: CaseContext) {
     this.subject = subject;
@@ -110,6 +112,7 @@ export class CaseSearch {
     const unmet = plan.actions.length > 1 ? interleavingRequirements(record) : [];
     return [
       ...incomplete,
+      ...(this.calls?.unreached.length ? [unreachedCalls(this.calls)] : []),
       ...(record.unconfirmed.size > 0
         ? [{ code: 'search/unconfirmed', message: 'a violation did not repeat on fresh processes' } as const]
         : []),
@@ -123,11 +126,15 @@ export class CaseSearch {
     const isAsRecorded = (run: ServiceRun): boolean =>
       Boolean(search.plan.prelude?.length) ||
       (hasSucceeded(run, 'A') && (effectsOf(workOf(run)).length > 0 || effectsOf(subject.first.work).length === 0));
-    const first = await search.runFirst(executor, { isExpected: (run) => !run.violation && isAsRecorded(run) });
+    const first = await search.runFirst(executor, {
+      isExpected: (run) => !run.violation && isAsRecorded(run),
+      ...(this.calls?.isFirstUse && { isFirstUse: true }),
+    });
     if (first.violation !== undefined) throw new Undecided('search/diverged', VARYING_CALLS);
     if (first.pending !== undefined) throw new Undecided(incompleteCode(first), `without any race, ${first.pending}`);
     if (!isAsRecorded(first))
       throw new Undecided('search/diverged', 'the request did not behave as it did in the recording');
+    if (this.calls && hasRarePoll(executor, first)) search.emit({ type: 'horizon', ms: A_DAY.horizonMs });
     if (isRaceWithItself(subject)) this.context.lateWrites.set(subject.first, lateWritesOf(first, search.plan));
     // A request that sleeps may be waiting for its job.
     this.racesJobs = isRaceWithItself(subject)
@@ -166,8 +173,12 @@ export class CaseSearch {
     if (isRaceWithItself(subject) && context.faults.includes('pause'))
       return this.open(executor, { ...plan, pausesUnderLock: true }, { faults: ['pause'] });
     const search = this.open(executor, plan);
-    const alone = (count: number, options?: AttemptOptions): Promise<ServiceRun> =>
-      search.runner.attempt(executor, { ...ALONE, requestCounts: { A: count, B: 0 } }, { ...options, ...A_DAY });
+    const alone: RunAlone = (count, options, isExact) =>
+      search.runner.attempt(
+        executor,
+        { ...ALONE, requestCounts: { A: count, B: 0 }, ...(isExact && { isExact }) },
+        { ...options, ...A_DAY },
+      );
     if (subject.variant === 'value' || subject.variant === 'fields') await this.requireValidVariant(executor, search);
     if (subject.isLate) {
       const writes = context.lateWrites.get(subject.first) ?? lateWritesOf(await alone(1), plan);
@@ -190,21 +201,33 @@ export class CaseSearch {
         prelude: Array.from({ length: successes - 1 }, () => ({ ...subject.first.request, save: {} })),
       });
     }
-    if (subject.kind !== 'effects') return search;
-    const isExpected = ({ calls }: ServiceRun): boolean =>
-      calls.length > 0 || !subject.first.work.some(({ verb }) => verb === 'call');
-    const once = await alone(1, { isExpected });
-    if (!isExpected(once)) throw new Undecided('search/diverged', 'the request did not repeat its outside calls');
-    const checks = effectChecks(once);
-    if (checks.length === 0) throw new Inapplicable();
+    return subject.kind === 'effects' ? this.openFaultSearch(executor, search, alone) : search;
+  }
+
+  private async openFaultSearch(executor: Executor, search: RaceSearch, alone: RunAlone): Promise<RaceSearch> {
+    const { plan, subject, context } = this;
+    this.calls = await findOutsideCalls(executor, subject.first, alone);
+    const { once, counted, unreached } = this.calls;
+    if (!hasRecordedCalls(once, subject.first))
+      throw new Undecided('search/diverged', 'the request did not repeat its outside calls');
+    const checks = effectChecks(once, counted);
+    if (checks.length === 0) {
+      const { code, message } = unreachedCalls(this.calls);
+      throw unreached.length > 0 ? new Undecided(code, message) : new Inapplicable();
+    }
+    const { isExact } = once.schedule;
     const actions = plan.actions.slice(0, 1);
-    const twice = await search.runner.attempt(executor, { ...ALONE, order: ['A', 'B'], isSpaced: true }, A_DAY);
-    const isRetried = promisesIdempotency(actions, once, twice);
+    const twice = await search.runner.attempt(
+      executor,
+      { ...ALONE, order: ['A', 'B'], isSpaced: true, ...(isExact && { isExact }) },
+      A_DAY,
+    );
+    const isRetried = promisesIdempotency(actions, [once, twice], counted);
     if (!isRetried) context.ignore('the request promises no idempotency, so its client did not retry');
     return this.open(
       executor,
       { ...plan, actions, checks, countsEffects: true, ...(isRetried && { retry: context.plan.retry }) },
-      { faults: context.faults },
+      { faults: context.faults, needsExactClock: isExact },
     );
   }
 
@@ -218,11 +241,16 @@ export class CaseSearch {
     }
   }
 
-  private open(executor: Executor, plan: ServicePlan, { faults = [] }: Partial<RaceOptions> = {}): RaceSearch {
+  private open(
+    executor: Executor,
+    plan: ServicePlan,
+    { faults = [], needsExactClock }: Partial<RaceOptions> = {},
+  ): RaceSearch {
     const { subject, context } = this;
 
     return new RaceSearch(plan, {
       faults,
+      needsExactClock,
       sharedVariation: executor.context.options.isReference ? undefined : context.sharedVariation,
       ...context.repetition,
       merging: mergingOf(subject),
@@ -264,6 +292,13 @@ export class CaseSearch {
       },
     });
   }
+}
+
+function unreachedCalls({ unreached }: OutsideCalls): Reason {
+  return {
+    code: 'scan/late_job',
+    message: `no fault reached the job that calls ${formatList(unreached)}, because it still runs more than a day after the request`,
+  };
 }
 
 /** A fault and a late job need the future of every run. */

@@ -23,7 +23,8 @@ const COST_MAX = 2;
 /** The key of the confirmations in a search that ends at its first finding. No schedule begins during one. */
 const ENDS_SEARCH = '';
 
-export interface SearchOptions extends Pick<RunnerOptions, 'merging' | 'isFirstUse' | 'spare' | 'expectedWork'> {
+export interface SearchOptions
+  extends Pick<RunnerOptions, 'merging' | 'needsExactClock' | 'isFirstUse' | 'spare' | 'expectedWork'> {
   /** `quick` stops after the likely schedules. */
   readonly depth: 'quick' | 'full';
   /** Whether another schedule with this many deviations may start. */

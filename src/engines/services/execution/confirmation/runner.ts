@@ -55,6 +55,8 @@ export interface AttemptOptions extends Partial<ExecuteOptions>, Omit<Inquiry, '
 
 export interface RunnerOptions extends Pick<ExecuteOptions, 'isFirstUse' | 'expectedWork'> {
   readonly merging?: Merging | undefined;
+  /** Jumps are known to skip a job of the plan. Its scheduler may also skip it after the clock was set back. */
+  readonly needsExactClock?: boolean | undefined;
   readonly plan: ServicePlan;
   readonly oracle: Oracle;
   readonly emit: (event: RunnerEvent) => void;
@@ -107,6 +109,7 @@ export class Runner {
     this.options = options;
     this.states = new StateMerging(options.plan, options.merging, options.expectedWork);
     if (options.isFirstUse) this.withdrawn.add('reuse');
+    if (options.needsExactClock) this.withdrawn.add('clock').add('reuse');
   }
 
   /** Returns a pass, a violation that is confirmed or known, or a run that has no result without the shortcuts either. */

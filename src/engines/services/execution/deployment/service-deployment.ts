@@ -20,7 +20,7 @@ import { Execution } from '../scheduling/execution.ts';
 import { Scheduler } from '../scheduling/scheduler.ts';
 import { HOURLY_JUMPS_MS, Housekeeping, IDLE_JUMPS_MS, LONG_IDLE_JUMPS_MS } from '../time/housekeeping.ts';
 import { type Footprint, IdleWork } from '../time/idle-work.ts';
-import { runExactDay } from '../time/scheduled-jobs.ts';
+import { finishScheduledJobs, runExactDay } from '../time/scheduled-jobs.ts';
 import {
   awaitStartup,
   type BootOptions,
@@ -176,6 +176,7 @@ export class ServiceDeployment implements Deployment {
     const obstacle = isUsed && (await this.reset(request));
     if (obstacle !== undefined) return obstacle;
     Object.assign(state, { isUsed: true, last: undefined, prelude: undefined });
+    await this.undoOverdueJobs();
     if (!(await this.extend(plan.setup, false))) return 'the setup failed on used processes';
     if (await this.extend(requestsBefore(plan), true)) return undefined;
     if (isUsed && state.prelude?.work?.some(isRateLimited)) return 'they had reached a rate limit';
@@ -288,14 +289,30 @@ export class ServiceDeployment implements Deployment {
     const revert = session && (await testbed.keepSnapshot());
     if (session === undefined || (isPrelude && revert === undefined))
       state.prelude = { session: session ?? snapshot.session, work };
-    else
+    else {
       state.snapshot = await takeSnapshot(testbed, {
         requests,
         session,
         work,
         previous: revert && { snapshot, revert },
       });
+      await this.undoOverdueJobs();
+    }
     return session !== undefined;
+  }
+
+  /**
+   * The alignment of the timers fires a daily job only at some phases, which depend on the time of day and on earlier
+   * runs. Such a job would race with the first request, so it finishes now and its work is undone. The next alignment
+   * may fire the job of another process.
+   */
+  private async undoOverdueJobs(): Promise<void> {
+    const { supervisor } = this.state;
+    const processes = [...this.plan.processes.keys()];
+    for (const _ of processes) {
+      if (!(await finishScheduledJobs(supervisor, this.context.housekeeping))) return;
+      await this.testbed.restore(processes);
+    }
   }
 
   /** Returns to the latest snapshot that the plan continues. */

@@ -1,9 +1,9 @@
-/** Observes the jobs that jumps of the clock miss, because a cron library skips a tick that is late. */
-import { type Exchange, exchangesOf } from '../../model/schedule.ts';
+/** Runs the rare jobs, such as a daily timer, or a cron job whose library skips a tick that a jump has made late. */
+import { type Exchange, exchangesOf, senderOf } from '../../model/schedule.ts';
 import { advanceExactly, STEPS_MAX } from '../deployment/boot.ts';
 import type { Supervisor } from '../deployment/supervisor.ts';
 import { Scheduler } from '../scheduling/scheduler.ts';
-import type { Housekeeping } from './housekeeping.ts';
+import { type Housekeeping, statementKeyOf } from './housekeeping.ts';
 import { Pacing } from './pacing.ts';
 import { MINUTE_MS } from './progress.ts';
 
@@ -44,4 +44,20 @@ export async function runExactDay(
     else return exchangesOf(scheduler.events).map((exchange) => ({ ...exchange }));
   }
   return undefined;
+}
+
+/** Lets the processes finish the scheduled jobs that have begun, and returns whether there were any. */
+export async function finishScheduledJobs(supervisor: Supervisor, housekeeping: Housekeeping): Promise<boolean> {
+  if (housekeeping.scheduled.length === 0) return false;
+  const statements = new Set(housekeeping.scheduled.map(statementKeyOf));
+  const scheduler = new Scheduler(supervisor, undefined, housekeeping);
+  const senders = scheduler
+    .runnable()
+    .flatMap((point) => (statements.has(statementKeyOf(point)) ? senderOf(point) : []));
+  while (scheduler.events.length < STEPS_MAX) {
+    const point = scheduler.runnable().find((each) => senders.includes(senderOf(each)));
+    if (point === undefined) break;
+    await scheduler.release(point);
+  }
+  return senders.length > 0;
 }
