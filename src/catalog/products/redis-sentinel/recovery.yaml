@@ -404,8 +404,9 @@ runbooks:
       - action: Make {{name}} reject writes, so that its replicas can catch up
         purpose: fence
         for: affected
-        command: '{{redis}} CONFIG SET min-replicas-to-write 100'
-        expect: OK
+        command: '{{redis}} CONFIG SET min-replicas-max-lag 10; {{redis}} CONFIG SET min-replicas-to-write 100'
+        check: '{{redis}} SET recovery-check done 2>&1 | grep -o NOREPLICAS'
+        expect: NOREPLICAS
         danger: Its clients get NOREPLICAS until the failover.
       - action: Verify that every replica of {{name}} has caught up
         purpose: precondition
@@ -439,6 +440,15 @@ runbooks:
         for: affected
         check: '{{is_replica}}'
         expect: master_link_status:up
+      - action: Copy both fence settings from the new master to {{name}}; the failover saved the fence, which would reject writes after a promotion
+        purpose: change
+        for: affected
+        command: >-
+          {{find_master}}; for KEY in min-replicas-to-write min-replicas-max-lag; do
+          {{redis}} CONFIG SET $KEY "$({{at_master}} CONFIG GET $KEY | sed -n 2p)"; done; {{redis}} CONFIG REWRITE
+        check: "{{redis}} CONFIG GET min-replicas-to-write 2>&1 | sed -n '2{/^100$/!s/^[0-9]*$/not fenced/p}'"
+        expect: not fenced
+        danger: None; a replica does not use these settings.
   - scenario: replica-diverged
     summary: Verify that another node is the master. Then stop the replica, move aside its RDB and AOF files, and start it. It resyncs from the master.
     sources: [replication, persistence]
