@@ -24,8 +24,8 @@ function lacks(name: string, model: 'consistency' | 'simulation'): boolean {
 /** These fields hold prose, sources or the call itself. */
 const COMMON = /^(?:summary|verdict|basis|exercised|assumptions|warnings|premises|evidence|next_\w+|reproduce)$/;
 
-/** `distributed_solution` requires these, and each states the refusal. So do the answers of the checklist. */
-const REFUSALS = ['protocol', 'correctness_proof', 'failure_scenarios', 'performance_characteristics', 'checklist'];
+/** `distributed_solution` requires these, and each states the refusal. */
+const REFUSALS = ['protocol', 'correctness_proof', 'failure_scenarios', 'performance_characteristics'];
 
 interface Case {
   readonly tool: string;

@@ -126,12 +126,8 @@ test.each<[string, object, RegExp, object]>([
     /remote_apply/,
     { guarantees_without_faults: expect.arrayContaining(['read-your-writes']) },
   ],
-  [
-    'run_simulation',
-    { system: 'vault', protocol: 'raft', scenario: 'leader crash', runs: 1 },
-    /textbook Raft.*leader-down/,
-    { verdict: 'unknown' },
-  ],
+  ['run_simulation', { protocol: 'raft', scenario: 'leader crash', runs: 1 }, /leader-down/, { verdict: 'holds' }],
+  ['run_simulation', { system: 'vault', protocol: 'raft', runs: 1 }, /nothing was run/, { verdict: 'unknown' }],
   ['analyze_consistency', { system: 'cassandra', settings: { cl: 'QUORUM', rf: 2 } }, /N = 2, R = 2, W = 2/, {}],
   ['generate_retry_config', { max_attempts: 1000 }, /max_attempts is outside/, { policy: { max_attempts: 100 } }],
   [

@@ -22,7 +22,7 @@ const hasCounterexample: Predicate = ({ counterexample }) => counterexample !== 
 const FAILURES: Readonly<Record<string, Predicate>> = {
   analyze_quorum: ({ now }) => now?.writes === false,
   analyze_consistency: ({ violates = [] }, { required = [] }) =>
-    violates.some(({ model }: Json) => required.includes(model)),
+    violates.some(({ models }: Json) => models.some((model: string) => required.includes(model))),
   audit_cluster: ({ now }) => now?.unwritable > 0,
   check_history: ({ witness }) => witness !== undefined,
   check_model: hasCounterexample,

@@ -94,15 +94,19 @@ describe.each(registry.tools.map((tool) => [tool.name, tool] as const))('%s', (_
     const used = new Set<number>();
     for (const request of requestsOf(tool)) {
       const summary = answers.get(JSON.stringify(request))?.summary;
+      let notes: Text[] = [];
       const checked = rules.map((rule, index) => (input: Record<string, unknown>, budget: Budget) => {
         const outcome = attempt(() => rule(input, budget));
         if (!outcome.ok || outcome.value !== undefined) used.add(index);
-        // A refused request has no summary.
-        if (outcome.ok && summary !== undefined)
-          for (const note of requiredNotes(outcome.value ?? {})) expect(summary).toContain(spellText(note));
+        const adjustment = (outcome.ok && outcome.value) || { undecided: undefined };
+        // A decline discards the notes of earlier rules.
+        if (adjustment.undecided !== undefined && adjustment.undecided.assumption === undefined) notes = [];
+        notes.push(...requiredNotes(adjustment));
         return rule(input, budget);
       });
       attempt(() => readArguments({ ...tool, inputRules: checked }, request));
+      // A refused request has no summary.
+      if (summary !== undefined) for (const note of notes) expect(summary).toContain(spellText(note));
     }
     expect(rules.flatMap((rule, index) => (used.has(index) ? [] : `${index} ${rule.name}`))).toEqual([]);
   });

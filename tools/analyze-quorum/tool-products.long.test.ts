@@ -216,9 +216,10 @@ test.each<[string, string[], string[], boolean]>([
   expect(verdict).not.toBe('unknown');
 });
 
-test('the outcome for an unknown role follows the condition under which it is true', async () => {
-  const { summary } = await resultOf({ system: 'vault', nodes: roles('voter', 'voter', 'gateway'), down: ['n1'] });
-  expect(summary).toMatch(/\(n3\) vote and hold data\. With n1 down/);
+test('an unknown role is declined without an outcome', async () => {
+  const result = await resultOf({ system: 'vault', nodes: roles('voter', 'voter', 'gateway'), down: ['n1'] });
+  expect(result.summary).toMatch(/^The role "gateway" is not modeled/);
+  expect([result.verdict, result.now]).toEqual(['unknown', undefined]);
 });
 
 const OFFSETS = 'offsets.topic.replication.factor';

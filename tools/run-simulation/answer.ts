@@ -185,9 +185,15 @@ function describeUnknown(
   }
   if (reason === NOT_CALIBRATED && availability !== undefined)
     return {
-      outcome: text`${missing}. ${subjectOf(findings, availability)} ${availability.effect}. It violates no safety property.`,
+      outcome: joinText([
+        text`${missing}. ${subjectOf(findings, availability)} ${availability.effect}.`,
+        causeOf(availability),
+      ]),
       ...mergeAdditions(
-        { remedy: SAFETY_ONLY, facts: [causeOf(availability), availability.remedy] },
+        availability.remedy === undefined
+          ? { remedy: SAFETY_ONLY }
+          : { remedy: availability.remedy, nextSteps: [SAFETY_ONLY] },
+        { facts: ['The runs violate no safety property.'] },
         availability.notes,
       ),
     };

@@ -66,5 +66,5 @@ test('the design of a product has the rows of analyze_quorum', async () => {
 test('a product without a model has no picture', async () => {
   const result = await resultOf({ problem_type: 'replication', system: 'snowflake', include: ['cluster_svg'] });
   expect(result.cluster_svg).toBeUndefined();
-  expect(result.summary).toContain('There is no picture, because snowflake is not modeled.');
+  expect(result.summary).toContain('snowflake is not modeled');
 });

@@ -1,5 +1,4 @@
 /** The cluster diagram of a solution. Like the answer, it describes the named product, or else the design. */
-import { isUnmodeledProduct } from '../../../src/catalog/products/catalog.ts';
 import { acknowledgedCopies, placedGroup } from '../../../src/catalog/products/placement.ts';
 import type { ProductRules } from '../../../src/catalog/products/replication.ts';
 import { plainMembers } from '../../../src/catalog/products/voting.ts';
@@ -18,7 +17,6 @@ const STRUCTURE_STEPS = 2_000_000;
 
 export function designDiagram(problem: DistributedProblem, { protocol, group }: Plan): DiagramOrReason {
   const { system } = problem;
-  if (system !== undefined && isUnmodeledProduct(system, 'replication')) return `${system} is not modeled`;
   const { nodes, replicas } = group;
   const request = deploymentRequest({ ...problem, nodes });
   const model = modelOf(request);

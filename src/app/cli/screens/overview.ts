@@ -67,7 +67,9 @@ function withoutEmptyLists<Value>(value: Value, rows: readonly unknown[] = [valu
   if (Array.isArray(value)) return value.map((row) => withoutEmptyLists(row, value)) as Value;
   if (!isInput(value)) return value;
   const hasItems = (name: string): boolean => rows.some((row) => isInput(row) && Object(row[name]).length > 0);
-  const kept = Object.entries(value).filter(([name, child]) => !Array.isArray(child) || hasItems(name));
+  const kept = Object.entries(value).filter(([name, child]) =>
+    Array.isArray(child) ? hasItems(name) : name !== 'exercised' || Object.keys(child ?? {}).length > 0,
+  );
   return Object.fromEntries(kept.map(([name, child]) => [name, withoutEmptyLists(child)])) as Value;
 }
 
