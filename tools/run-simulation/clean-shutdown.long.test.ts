@@ -25,6 +25,7 @@ test.each([
   [{ 'redis.conf': "# save 900 1\nsave ''\n" }],
   [{ command: 'redis-server --save "" --appendonly no' }],
   [{ command: ['redis-server', '--save', '', '--appendonly', 'no'] }],
+  [{ VALKEY_EXTRA_FLAGS: '--save ""' }],
   [{ 'shutdown-on-sigterm': 'nosave' }],
   [{ save: '60 1', 'shutdown-on-sigterm': 'nosave now' }],
 ])('a Sentinel primary with %j returns empty from a clean restart', async (settings) => {
@@ -105,7 +106,10 @@ const VOLATILE: Readonly<Record<string, readonly object[]>> = {
   cassandra: [{ durable_writes: false }],
   consul: [{ dev: true }],
   etcd: [],
-  kafka: [{ 'storage.type': 'ephemeral', ...DURABLE_KAFKA }],
+  kafka: [
+    { 'storage.type': 'ephemeral', ...DURABLE_KAFKA },
+    { 'storage.volumes.0.type': 'ephemeral', ...DURABLE_KAFKA },
+  ],
   mongodb: [
     { 'storage.engine': 'inMemory' },
     { storageEngine: 'inMemory' },
@@ -116,7 +120,12 @@ const VOLATILE: Readonly<Record<string, readonly object[]>> = {
   'pg-auto-failover': [{ unlogged: true }],
   postgresql: [{ unlogged: true }],
   'redis-cluster': [{ save: '' }, { 'shutdown-on-sigterm': 'nosave' }],
-  'redis-sentinel': [{ REDIS_RDB_POLICY_DISABLED: 'yes' }, { persistence: 'none' }, { rdb: false }],
+  'redis-sentinel': [
+    { REDIS_RDB_POLICY_DISABLED: 'yes' },
+    { persistence: 'none' },
+    { rdb: false },
+    { 'shutdown-on-sigint': 'nosave' },
+  ],
   redlock: [{ save: '' }],
   redpanda: [{ 'storage.persistentVolume.enabled': false }],
   zookeeper: [],

@@ -30,6 +30,8 @@ export interface Findings {
   readonly isUndecided: boolean;
   /** The decisive settings that the given configuration lacks, so that the runs assume their values. */
   readonly missingSettings: readonly string[];
+  /** The informal scenario does not say that the crashed nodes return. */
+  readonly isRestartAssumed: boolean;
   /** Present if the only fault is that of a whole site. */
   readonly siteLoss: SiteLoss | undefined;
   /** Why these runs differ from the request, if only a second attempt found the violation. */

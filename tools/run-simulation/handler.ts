@@ -117,7 +117,8 @@ function reportOf(
     evidence: gatherSimulationEvidence(findings),
     references: simulationReferences(prepared),
     next_calls: [
-      ...outageRetryCalls(longestOutageMs(outages ?? [])),
+      // The advice replaces a planned operation that loses writes, and has another outage.
+      ...outageRetryCalls(longestOutageMs((outages ?? []).filter((each) => !each.planned || each.lost_writes === 0))),
       ...simulationNextCalls(findings, input, context.repeatCall),
     ],
   };
@@ -140,6 +141,7 @@ function gatherFindings(
     isSafetyOnly,
     isUndecided,
     missingSettings: input.missingSettings ?? [],
+    isRestartAssumed: input.isRestartAssumed === true,
     siteLoss: siteLossOf(input),
   };
   return { ...findings, calibration: findCalibration(findings, simulationModelOf(findings, input)) };

@@ -109,3 +109,29 @@ test.each([
   expect(outcome).toMatchObject({ ok: true, value: { verdict: 'unknown' } });
   expect(reports).toBe(0);
 });
+
+test.each([
+  [2, 'leader crashes and never returns', 'violated'],
+  [2, 'follower dies permanently', 'violated'],
+  [3, 'follower dies permanently', 'holds'],
+  [3, 'two nodes down for good', 'violated'],
+  [3, 'loss of quorum permanently', 'violated'],
+  [2, 'leader loss', 'unknown'],
+  [2, 'leader crashes and does not restart', 'unknown'],
+  [2, 'node failure', 'unknown'],
+  [3, '2 of 3 nodes down', 'unknown'],
+  [3, 'loss of quorum', 'unknown'],
+  [2, 'leader loss and restart', 'holds'],
+  [3, 'loss of quorum and restart', 'holds'],
+  [3, 'leader loss', 'holds'],
+])(
+  'an informal crash holds only on a restart that it names: etcd with %i nodes, "%s"',
+  async (nodes, scenario, verdict) => {
+    expect(await simulate({ system: 'etcd', nodes, scenario, runs: 1 })).toMatchObject({ verdict });
+  },
+);
+
+test('an outage that lasts as long as the fault says so', async () => {
+  const { summary } = await simulate({ system: 'etcd', nodes: 2, scenario: 'leader-down' });
+  expect(summary).toMatch(/until the fault ends after [\d.]+ s\. Use three replicas/);
+});

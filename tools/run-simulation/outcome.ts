@@ -49,6 +49,9 @@ const FAULTS: Readonly<Record<FaultClass, string>> = {
 
 const MAJORITY_PROTOCOLS = ['raft', 'zab', 'multi-paxos', 'viewstamped-replication'];
 
+const THREE_REPLICAS = 'Use three replicas, of which a write needs two.';
+const SPARE_REPLICA = 'Keep more replicas than a write needs.';
+
 interface Explanation {
   /** A clause. */
   readonly cause?: Text | undefined;
@@ -305,20 +308,21 @@ function explainStall(outage: ReportedOutage, findings: Findings): Explanation {
     return { cause: 'no majority remains', remedy: 'Restore enough nodes for a majority.' };
   if (settings.failover === 'manual' && median.isOngoing && faultClass?.startsWith('leader'))
     return { cause: 'failover is manual' };
+  const { atMs, untilMs = atMs, kind } = median.injected.fault;
+  const length = formatSeconds((untilMs - atMs) / 1000);
+  const until = median.isOngoing ? '' : `, until the fault ends after ${length}`;
   if (settings.mode === 'synchronous' && lacksReplicas(outage, findings))
     return {
-      cause: 'a synchronous write waits for every node',
+      cause: `a synchronous write waits for every node${until}`,
       remedy: findings.product ? undefined : text`Use ${arg('settings', { mode: 'semi_synchronous' })}.`,
     };
   if (lacksReplicas(outage, findings))
     return {
-      cause: 'the remaining nodes are too few for a write or a failover',
+      cause: `the remaining nodes are too few for a write or a failover${until}`,
       // With asynchronous replication, the failover that another node allows loses writes.
-      ...(settings.mode !== 'asynchronous' && { remedy: 'Add a node, so that the quorum survives the loss of one.' }),
+      ...(settings.mode !== 'asynchronous' && { remedy: nodes < 3 ? THREE_REPLICAS : SPARE_REPLICA }),
     };
   if (!median.outlastsFault || median.isOngoing) return {};
-  const { atMs, untilMs = atMs, kind } = median.injected.fault;
-  const length = formatSeconds((untilMs - atMs) / 1000);
   const isFailoverPossible = faultClass?.startsWith('leader') === true && median.leaderAfter === median.injected.leader;
   if (outage.length_s === undefined)
     return kind === 'crash'

@@ -20,7 +20,9 @@ import {
   isSiteLoss,
   LEADER,
   mayBeCleanRestart,
+  PERMANENT,
   plannedReading,
+  RETURNS,
   scenarioReadings,
 } from './scenario-readings.ts';
 import { SIMULATED_NODES_MAX, type SimulationToolRequest } from './schema.ts';
@@ -34,6 +36,10 @@ const SITE =
 const COORDINATOR = /\b(?:dcs|etcd|zookeeper|controllers?|sentinels?)\b(?!-(?:leader|node|cluster|gc))/;
 const DISK_FAULT = /\b(?:full|corrupt\w*)\b(?!-(?:leader|node|cluster|gc))/;
 const CRASHES = ['leader-down', 'one-node-down', 'amnesia'];
+const RESTARTS = ['leader-down', 'one-node-down', 'f-plus-one-nodes-down'];
+
+const saysRestart = (name: string): boolean =>
+  RETURNS.test(name) && !PERMANENT.test(name) && !/\b(?:no|not|t|without)\b/.test(name);
 
 /** A name without any reading stays as it is, and fails later with the list of scenarios. */
 export function resolveScenario(request: SimulationToolRequest): Adjusted {
@@ -63,6 +69,13 @@ export function resolveScenario(request: SimulationToolRequest): Adjusted {
   const count = countIn(name);
   const isCrash = readings.every((each) => CRASHES.includes(each.name));
   if (isCrash && (count > 1 || (EMPTY_DISK.test(name) && LEADER.test(name)))) return crashOf(request, name, count);
+  // Of the named crashes, only leader-lost is permanent.
+  if (
+    PERMANENT.test(name) &&
+    faults.length === 1 &&
+    (RESTARTS.includes(match.name) || (match.name === 'leader-lost' && count > 1))
+  )
+    return crashOf(request, name, match.name === 'f-plus-one-nodes-down' ? 'quorum' : count);
   if (count > 1 && match.name !== 'rolling-restart') return undefined;
   if (faults.length > 1) {
     const calls = readings.map((each) => text`${arg('scenario', each.name)} (${each.description})`);
@@ -73,7 +86,11 @@ export function resolveScenario(request: SimulationToolRequest): Adjusted {
     );
   }
   return {
-    change: { scenario: match.name, otherScenarios: others.map((each) => each.name) },
+    change: {
+      scenario: match.name,
+      otherScenarios: others.map((each) => each.name),
+      isRestartAssumed: RESTARTS.includes(match.name) && !saysRestart(name),
+    },
     conditions: [`Assumed scenario: ${match.name} (${match.description}).`],
     nextSteps: [minor(text`${arg('scenario', LIST)} shows the other scenarios.`)],
     otherReadings: others.map((each) => ({ meaning: `the scenario ${each.name}`, change: { scenario: each.name } })),
@@ -158,7 +175,7 @@ function countIn(name: string): number {
 const FLUSH_NOTE = 'Simulated nodes flush every write. A product that acknowledges before fsync can lose more.';
 
 /** The nodes are down from 20% to 50% of the run, as in the named scenarios. */
-function crashOf(given: SimulationToolRequest, name: string, count: number): Adjusted {
+function crashOf(given: SimulationToolRequest, name: string, count: number | 'quorum'): Adjusted {
   const [, , total] = CLUSTER_SIZE.exec(name) ?? [];
   const takesSize =
     total !== undefined && (given.nodes ?? given.sites) === undefined && numberOf(total) <= SIMULATED_NODES_MAX;
@@ -170,11 +187,15 @@ function crashOf(given: SimulationToolRequest, name: string, count: number): Adj
   const namedSize = numberOf(total ?? String(size));
   if (namedSize !== size)
     refuse(request.scenario, `the cluster has ${plural(size, 'node')}`, text`Pass ${arg('nodes', namedSize)}.`);
-  const crashed = Math.min(count, size);
-  const nodes = crashed === 1 ? ['leader'] : Array.from({ length: crashed }, (_, index) => `n${index + 1}`);
+  const crashed = count === 'quorum' ? Math.ceil(size / 2) : Math.min(count, size);
+  const isFollower = FOLLOWER.test(name) && !LEADER.test(name);
+  const nodes =
+    crashed === 1
+      ? [isFollower ? 'follower' : 'leader']
+      : Array.from({ length: crashed }, (_, index) => `n${index + 1}`);
   const span = { at_ms: 0.2 * durationMs, until_ms: 0.5 * durationMs };
   // The first nodes include the leader. "All replicas" does too, whereas "two replicas" may not.
-  if (FOLLOWER.test(name) && !LEADER.test(name) && count > 1 && !(crashed === size && /replica/.test(name))) {
+  if (isFollower && count !== 1 && !(crashed === size && /replica/.test(name))) {
     const fault = { kind: 'crash', ...span, nodes: ['n2', 'n3'].slice(0, size - 1) };
     refuse(
       request.scenario,
@@ -183,14 +204,31 @@ function crashOf(given: SimulationToolRequest, name: string, count: number): Adj
     );
   }
   const losesDisk = EMPTY_DISK.test(name);
-  const crash = { ...DOWN, ...span, nodes, loses_disk: losesDisk, torn_write: /power/.test(name) };
-  const subject = crashed === 1 ? 'the leader' : `${crashed} of ${plural(size, 'node')} (${formatList(nodes)})`;
+  const isPermanent = PERMANENT.test(name);
+  const crash = {
+    ...DOWN,
+    ...(isPermanent ? { at_ms: span.at_ms } : span),
+    nodes,
+    loses_disk: losesDisk,
+    torn_write: /power/.test(name),
+  };
+  const subject =
+    crashed === 1
+      ? isFollower
+        ? 'a follower'
+        : 'the leader'
+      : `${crashed} of ${plural(size, 'node')} (${formatList(nodes)})`;
   const neededMs = neededDurationMs(cluster);
   const isUndecided = durationMs < neededMs && definition.acknowledgesEarly?.(config) === true;
   return {
-    change: { scenario: 'none', nodes: request.nodes, faults: [...(request.faults ?? []), crash] },
+    change: {
+      scenario: 'none',
+      nodes: request.nodes,
+      faults: [...(request.faults ?? []), crash],
+      isRestartAssumed: !losesDisk && !saysRestart(name),
+    },
     conditions: [
-      `Assumed scenario: a crash and restart of ${subject}${losesDisk ? ' with an empty disk' : ''}.`,
+      `Assumed scenario: a ${isPermanent ? 'permanent crash' : 'crash and restart'} of ${subject}${losesDisk ? ' with an empty disk' : ''}.`,
       crashed === size ? FLUSH_NOTE : undefined,
     ],
     ...(isUndecided && {

@@ -3,6 +3,8 @@
 export const LEADER = /leader|primary|master/;
 export const FOLLOWER = /follower|replica(?!tion)|standby|secondar|slave|minority/;
 export const EMPTY_DISK = /empty|disk-loss|wipe|(?:no|without)-persistence/;
+export const PERMANENT = /permanent|forever|for-good|never/;
+export const RETURNS = /restart|reboot|\b(?:return|recover|rejoin|back\b|temporar)/;
 
 const KILLED = /crash|kill|\bdie[sd]?\b|\bdead\b/;
 const FAILED = /\bfail(?!-?over)|(?<!(?:shut|step)-)\bdown\b|outage|\blos[st]\b|\bloses\b|power/;
@@ -95,7 +97,7 @@ function crashReadings(name: string): readonly (readonly string[])[] {
   if (/rolling/.test(name)) return [['rolling-restart']];
   if (EMPTY_DISK.test(name)) return [byRole('leader-down', 'amnesia')];
   if (QUORUM_LOST.test(name)) return [['f-plus-one-nodes-down']];
-  const leader = /permanent|forever/.test(name) ? 'leader-lost' : 'leader-down';
+  const leader = PERMANENT.test(name) ? 'leader-lost' : 'leader-down';
   const isCrash = KILLED.test(name) || STOPPED.test(name) || (FAILED.test(name) && !COMPONENT.test(name));
   if (UNPLANNED_FAILOVER.test(name) || (isCrash && /fail-?over/.test(name))) return [[leader]];
   if (!isCrash) return [[]];

@@ -392,6 +392,8 @@ export type SimulationToolRequest = z.output<typeof simulationRequestSchema> & {
   readonly missingSettings?: readonly string[];
   /** Set by an input rule: the other named scenarios that the given name can mean. */
   readonly otherScenarios?: readonly string[];
+  /** Set by an input rule: the given name does not say that the crashed nodes return. */
+  readonly isRestartAssumed?: boolean;
   /** Set by an input rule: the whole cluster, if `nodes` and `sites` have become the replicas of one partition. */
   readonly wholeCluster?: { readonly nodes: number; readonly sites: Readonly<Record<string, number>> | undefined };
 };

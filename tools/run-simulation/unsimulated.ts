@@ -1,7 +1,7 @@
 /** Answers for a system that the simulator does not model, with the facts that other tools have about it. */
 
 import { findProduct, findTimeoutGuide, isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
-import { splitSettings } from '../../src/catalog/products/settings.ts';
+import { readProductSettings, splitSettings } from '../../src/catalog/products/settings.ts';
 import { defaultSettings } from '../../src/engines/elections/fitted-settings.ts';
 import { type Additions, mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -43,13 +43,20 @@ export function unsimulatedReport(request: SimulationToolRequest): SimulationDec
     },
     'sampled',
   );
-  if (isOutside) return verdict;
+  if (isOutside || hasInvalidSettings(request)) return verdict;
   const hasSettings = Object.keys(settings).length > 0;
   const input = { system, ...defined({ node_count: nodes, sites, down }), ...(hasSettings && { settings }) };
   return {
     ...verdict,
     next_calls: [{ purpose: 'Find the failures that it tolerates', tool: 'analyze_quorum', arguments: input }],
   };
+}
+
+function hasInvalidSettings({ system = '', settings }: SimulationToolRequest): boolean {
+  const product = findProduct(system, 'replication');
+  return (
+    product !== undefined && !attempt(() => readProductSettings(product, splitSettings(product, settings).modeled)).ok
+  );
 }
 
 /** Names the model that the caller can ask for, whose figures are not those of the system. */

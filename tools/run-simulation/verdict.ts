@@ -83,6 +83,11 @@ function writesResumed(findings: Findings): Requirement[] {
       missing: 'Some runs ended before writes resumed',
       remedy: text`set ${arg('duration_ms', Math.min(DURATION_MS_MAX, longerMs))}`,
     },
+    {
+      isMet: !findings.isRestartAssumed || !measurement?.outages.some(({ median }) => median.outlastsFault),
+      missing: 'Writes resumed only after a restart, which the scenario does not mention',
+      remedy: text`add "and restart" or "permanently" to the ${arg('scenario')}`,
+    },
     showsAvailability(findings) ? MET : NOT_CALIBRATED,
   ];
 }

@@ -53,7 +53,7 @@ export function checkCrashes(
   if (isCalibrated || (hasMajority && 2 * count >= nodes)) return NO_GAPS;
   const effect =
     count === nodes
-      ? `With all nodes down, ${title} stops, and a power failure loses the acknowledged writes that no node had flushed to disk.`
+      ? `With all nodes down, ${title} stops, and keeps only the writes that some node has saved to its disk.`
       : `With ${count} of ${nodes} nodes down, ${title} can stop accepting writes until they return or an operator intervenes: it tolerates ${plural(failuresSurvived, 'arbitrary node failure')}.`;
   const mayNotFailOver = protocol !== 'dynamo' && isSingleOutage(prepared);
   const remedy = count === nodes ? undefined : text`Use ${call('analyze_quorum')} to find the outages that stop it.`;

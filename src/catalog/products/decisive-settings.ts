@@ -42,7 +42,7 @@ const INFORMAL: Configuration['decisive'] = {
     // Data that is kept only in memory, or on a volume that goes with its container, does not outlast a clean shutdown.
     'persistence *persistence.enabled *persistentVolume.enabled *dataStorage.enabled':
       /^(?!(?:false|off|no|none|disabled|0)$)/i,
-    'storage *storage.type *storage.medium': /^(?!(?:ephemeral|memory|in.?memory|tmpfs|emptyDir)$)/i,
+    'storage *storage.type *storage.medium *volumes.#.type': /^(?!(?:ephemeral|memory|in.?memory|tmpfs|emptyDir)$)/i,
     '*emptyDir* *tmpfs ephemeral in_memory *inMemory.engineConfig* unlogged*': OFF,
   },
   timing: { 'election_timeout* session_timeout failover_timeout*': UNSET },

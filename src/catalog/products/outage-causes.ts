@@ -253,7 +253,8 @@ export function explainLoss(product: string, settings: Settings, restart?: Fault
 /** A server that first reads appendonly from its file at a restart finds no AOF, and starts empty. */
 const ENABLE_AOF =
   'To prevent the loss, use appendonly=yes. Before any restart, run CONFIG SET appendonly yes on every server, ' +
-  'wait until INFO shows no AOF rewrite in progress or scheduled, and run CONFIG REWRITE.';
+  'wait until INFO shows no AOF rewrite in progress or scheduled, and run CONFIG REWRITE. ' +
+  'Change a flag or chart value for appendonly too, because it overrides the file.';
 
 const CLEAN_ELECTION = 'unclean.leader.election.enable=false';
 

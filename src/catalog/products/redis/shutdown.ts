@@ -35,9 +35,10 @@ export const SHUTDOWN_OPTIONS: readonly (Setting & { readonly unitMs?: number })
   { ...TIMEOUT, unitMs: 1000 },
 ];
 
-/** The other names with which container images and callers turn snapshots off. */
+/** The other names with which container images and callers turn snapshots off. A simulated shutdown is a SIGTERM. */
 export const SNAPSHOT_SWITCHES: NonNullable<Configuration['decisive']['durability']> = {
   'rdb rdb_enabled snapshot snapshots snapshotting': /^(?!(?:false|off|no|none|disabled|0)$)/i,
+  'shutdown-on-sigint': /^(?!.*\b(?:nosave|now)\b)/i,
   'rdb_policy_disabled *.rdb_policy_disabled': OFF,
 };
 
