@@ -4,7 +4,7 @@ import type { LeadershipPeriod } from '../../src/engines/logs/cluster/analysis/l
 import type { Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
 import { asSentence, formatNodes } from '../../src/engines/logs/cluster/detectors/wording.ts';
 import { type EventType, namesLeader } from '../../src/engines/logs/model/event.ts';
-import { TRANSFER_MS } from '../../src/engines/logs/model/thresholds.ts';
+import { EDGE_MS, TRANSFER_MS } from '../../src/engines/logs/model/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timeline/incident.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -21,13 +21,14 @@ export function leadersOf(situation: Situation, limit: number): Leader[] {
   return leaderships.slice(-limit).map((leadership) => {
     const { leader, term, group, event, fromMs, untilMs } = leadership;
     const ended = endOf(leadership, situation);
+    const endedMs = findContradiction(leadership, situation)?.timeMs ?? untilMs;
     return {
       leader: names.names[leader] ?? '',
       ...defined({
         term,
         of: hasSeveralGroups ? group || event.system : undefined,
         from: predatesLogs(leadership, situation, firstEvents) ? undefined : formatShortTime(fromMs, situation),
-        until: ended === 'leading' ? undefined : formatShortTime(untilMs, situation),
+        until: ended === 'leading' ? undefined : formatShortTime(endedMs, situation),
       }),
       ended,
     };
@@ -110,13 +111,12 @@ const LEADER_UNKNOWN_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
   'lease_lost',
 ]);
 
-function endOf(
-  { leader, group, event, fromMs, untilMs, end }: LeadershipPeriod,
-  situation: Situation,
-): Leader['ended'] {
+function endOf(leadership: LeadershipPeriod, situation: Situation): Leader['ended'] {
+  const { leader, group, event, fromMs, untilMs, end } = leadership;
   const isNear = (atMs: number): boolean => atMs >= fromMs && atMs <= untilMs && untilMs - atMs < TRANSFER_MS;
   const { events, faults } = situation;
   if (end === undefined) {
+    if (findContradiction(leadership, situation) !== undefined) return 'lost';
     const isGone = faults.some(
       ({ node, kind, untilMs: recoveredMs, fromMs: sinceMs }) =>
         node === leader && kind !== 'partition' && recoveredMs === Number.POSITIVE_INFINITY && sinceMs >= fromMs,
@@ -144,4 +144,32 @@ function endOf(
     ({ type, about, timeMs }) => type === 'shutdown_requested' && about === leader && isNear(timeMs),
   );
   return isStopped ? 'stopped' : 'lost';
+}
+
+const TERM_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
+  'election_started',
+  'election_failed',
+  'term_advanced',
+]);
+
+/**
+ * For a leader without a successor, the first event that reports its loss or a later term after any node last named
+ * it. Undefined while the leader's log continues, because an isolated follower logs the same events.
+ */
+function findContradiction(
+  { leader, term = Infinity, group, event, end }: LeadershipPeriod,
+  { events, writers }: Incident,
+): IncidentEvent | undefined {
+  if (end !== undefined) return undefined;
+  const ofGroup = events.filter(({ system, details }) => system === event.system && (details.group ?? '') === group);
+  const lastNamed = ofGroup.findLastIndex((other) => namesLeader(other) && other.about === leader);
+  const contrary = ofGroup
+    .slice(lastNamed + 1)
+    .filter(({ type, node, about, details }) =>
+      type === 'leader_lost' ? about === leader || about === node : TERM_EVENTS.has(type) && (details.term ?? 0) > term,
+    );
+  const [first] = contrary;
+  const lastLineMs = writers[leader]?.lastMs ?? -Infinity;
+  const hasLogEnded = contrary.some((other) => other.timeMs > lastLineMs + (other === first ? 0 : EDGE_MS));
+  return hasLogEnded ? first : undefined;
 }

@@ -147,6 +147,38 @@ test('reports an intentional handover as transferred, not lost', () => {
   ]);
 });
 
+const lostLeaderLog = (node: string) => ({
+  node,
+  text: readFileSync(new URL(`testdata/etcd-majority-killed/${node}.log`, import.meta.url), 'utf8'),
+});
+
+test.each([
+  ['a lost leader and later terms', /^$/],
+  ['a lost leader', /election|candidate|MsgVote/],
+  ['later terms', /lost leader/],
+])('a killed leader does not lead at the end if the survivor logs %s', (_, omitted) => {
+  const { text } = lostLeaderLog('e1');
+  const lines = text.split('\n').filter((line) => !omitted.test(line));
+  const logs = [{ node: 'e1', text: lines.join('\n') }, lostLeaderLog('e2'), lostLeaderLog('e3')];
+  const { leaders, summary } = interpret({ logs });
+  expect(leaders).toMatchObject([{ leader: 'e2', term: 2, ended: 'lost', until: '2027-01-09 13:39:48' }]);
+  expect(summary).not.toContain('leads at the end');
+});
+
+test.each([
+  ['its log continues', 'e2', '2027-01-09 13:39:53.000000 I | mvcc: store.index: compact 8'],
+  [
+    'the follower finds it again',
+    'e1',
+    'raft2027/01/09 13:39:53 INFO: raft.node: d730e24628bd5f32 elected leader 4ab49b8ee7745902 at term 2',
+  ],
+])('a leader that one follower lost still leads if %s', (_, writer, line) => {
+  const logs = ['e1', 'e2', 'e3']
+    .map(lostLeaderLog)
+    .map(({ node, text }) => ({ node, text: node === writer ? text + line : text }));
+  expect(interpret({ logs }).leaders.at(-1)).toMatchObject({ leader: 'e2', ended: 'leading' });
+});
+
 test('counts the elections omitted from a truncated timeline', () => {
   const ids = ['cf7b18143e974fc5', 'd51bf2a2bd9659eb'];
   const lines = Array.from(
