@@ -1,6 +1,6 @@
 /**
  * Checks several partitions by dovetailing two searches on each, because it is not known in advance which partition is
- * hard, which is violated, or which search is faster. Time slices double in length, so the total cost is within a small
+ * hard, which is violated, or which search is faster. Time slices double up to a limit, so the total cost is within a small
  * factor of the best choice. Small partitions go first, and the first violation ends the run. Slices are counted in
  * steps rather than time, which keeps the check deterministic.
  */
@@ -42,7 +42,8 @@ export interface DovetailResult {
 }
 
 const FIRST_SLICE_STEPS = 2_000;
-const SLICE_STEPS_MAX = 1_000_000;
+/** The clock is read only between slices, so this bounds how far a search overruns the time limit. */
+const SLICE_STEPS_MAX = 32_000;
 /** Maximum number of partitions searched at a time. */
 const ACTIVE_PARTITIONS_MAX = 32;
 

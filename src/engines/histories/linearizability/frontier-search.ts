@@ -217,6 +217,8 @@ export class FrontierSearch {
     if (state < 0) return;
     for (let word = 0; word < stride; word++) source[word] = rows[index * stride + word] as number;
     const stamp = ++this.stamp;
+    // Skipping thousands of equivalent operations also takes time.
+    this.stepsLeft -= running.order.length >>> 7;
     for (const slot of running.order) {
       if ((source[1 + (slot >>> 5)] as number) & (1 << (slot & 31))) continue;
       const operation = running.operationIn[slot] as number;

@@ -52,6 +52,16 @@ test('the final states are unknown if the budget runs out', () => {
   expect(states).toMatchObject([{ outcome: 'unknown', states: [] }]);
 });
 
+test('a hard search returns to its budget at short intervals', () => {
+  const budget = stepBudget(1e6);
+  const spend = vi.spyOn(budget, 'spend');
+  const stale = [...writes(24), { f: 'read', output: 0 }, { f: 'read', output: 1 }, { f: 'read', output: 0 }];
+  const timed = stale.map((each, at) => (at < 24 ? each : { ...each, start_ns: 100 * at, end_ns: 100 * at + 1 }));
+  const actions = interpretAll(concurrent(timed).operations, REGISTER);
+  expect(dovetail([actions], REGISTER, 1e9, budget).undecided).toMatchObject([{ cause: 'budget' }]);
+  expect(Math.max(...spend.mock.calls.map(([steps = 0]) => steps))).toBeLessThan(40_000);
+});
+
 test('the time slices of the interleaved searches double in length', () => {
   const budget = stepBudget(1e8);
   const spend = vi.spyOn(budget, 'spend');
