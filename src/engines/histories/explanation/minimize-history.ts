@@ -31,8 +31,10 @@ const BYTES_MAX = 100_000_000;
 const STEPS_PER_CHECK = 2_000_000;
 
 export function minimizeViolation(violation: Violation, spec: ModelSpec, budget: Budget): MinimalHistory {
+  const { culprit, counterexample } = violation;
+  // Minimization would repeat the search that already reached its limit.
+  if (counterexample !== undefined) return { operations: counterexample, isMinimal: false };
   const model = modelOf(spec);
-  const { culprit } = violation;
   const prefix = prefixOf(interpretAll(violation.operations, model), model, culprit.completed);
   const check: CheckFunction = (actions) => {
     const { conflict, algorithm } = checkByFastPath(actions, model) ?? {};

@@ -24,6 +24,7 @@ export interface ViolatedPartition {
   readonly isLocated: boolean;
   /** A small non-linearizable subset, if a fast path found one. */
   readonly conflict: readonly ActionEntry[] | undefined;
+  readonly counterexample?: Violation['counterexample'];
   /** The failed operations of the history. */
   readonly failed: readonly Operation[];
 }
@@ -77,6 +78,7 @@ export function explainViolation(
     isUnwritten: unwritten !== undefined,
     previousOk: lastCompleted(before)?.operation,
     operations: actions.map(({ operation }) => operation),
+    counterexample: partition.counterexample,
   };
 }
 

@@ -6,13 +6,14 @@
  * The history is split into independent partitions. Each is checked by a polynomial fast path if its precondition
  * holds, and otherwise by two interleaved searches. The general problem is NP-complete (P. Gibbons, E. Korach, SIAM J.
  * Comput. 26(4), 1997), so the searches have step and memory limits. If a partition exceeds them, the verdict is
- * unknown unless another partition is violated or a result is impossible in every order.
+ * unknown unless another partition is violated or a linear check finds a violation.
  */
 import { type Budget, type Progress, subBudget, withTimeReserve } from '../../../kernel/budget.ts';
 import type { History } from '../history.ts';
 import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import { findImpossibleResult } from '../models/impossible-result.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
+import { findLinearConflict } from '../object-consistency/linear-checks.ts';
 import { findCulprit } from './culprit.ts';
 import { type DecidedPartition, type DovetailResult, dovetail, type UndecidedPartition } from './dovetail.ts';
 import {
@@ -49,11 +50,15 @@ const LONG_HISTORY_OPERATIONS = 50_000;
 
 /** Ends early for a long history, because a check that has begun indexes all of it before it spends a step. */
 export function explanationBudget(budget: Budget, { operations }: History, steps: number): Budget {
-  return subBudget(operations.length < LONG_HISTORY_OPERATIONS ? budget : withTimeReserve(budget, 2 / 3), steps);
+  return subBudget(withIndexingReserve(budget, operations.length), steps);
+}
+
+function withIndexingReserve(budget: Budget, operations: number): Budget {
+  return operations < LONG_HISTORY_OPERATIONS ? budget : withTimeReserve(budget, 2 / 3);
 }
 
 /** The culprit of a partition and a small non-linearizable subset. */
-type Blame = Pick<ViolatedPartition, 'culprit' | 'isLocated' | 'conflict'>;
+type Blame = Pick<ViolatedPartition, 'culprit' | 'isLocated' | 'conflict' | 'counterexample'>;
 
 export function checkLinearizability(
   history: History,
@@ -105,7 +110,9 @@ export function checkLinearizability(
       return violated(partition, (share) => blameByFastPath(partition, result, model, share));
   }
   const searchInputs = unresolved.map(({ actions }) => actions);
-  const result = dovetail(searchInputs, model, bytesMax, budget, ({ algorithm, problem }) =>
+  // The linear checks follow an undecided search, and cannot stop.
+  const searchBudget = withIndexingReserve(budget, operations - done);
+  const result = dovetail(searchInputs, model, bytesMax, searchBudget, ({ algorithm, problem }) =>
     count(algorithm, problem.actions),
   );
   peakConfigurations = result.peakConfigurations;
@@ -114,9 +121,9 @@ export function checkLinearizability(
     return violated(partitionOf(last, unresolved), (share) => blameBySearch(last, model, bytesMax, share));
   }
   if (result.decided.length < unresolved.length) {
-    const found = firstImpossibleResult(unresolved, model);
+    const found = firstLinearViolation(unresolved, model);
     if (found !== undefined) return violated(found.partition, () => found.blame);
-    return toResult('unknown', { unknown: describeUnknown(result, unresolved, budget) });
+    return toResult('unknown', { unknown: describeUnknown(result, unresolved, searchBudget) });
   }
   const linearizations = linearize ? linearizationsOf(partitions, model, budget) : undefined;
   return toResult('holds', linearizations && { linearizations });
@@ -164,14 +171,20 @@ function blameBySearch(
   return { culprit: culprit ?? suspect, isLocated: culprit !== undefined, conflict: undefined };
 }
 
-/** A search can reach its limit before it reaches a result that no order explains. */
-function firstImpossibleResult(
+/** A search can reach its limit before it reaches a violation that needs no search. */
+function firstLinearViolation(
   partitions: readonly Partition[],
   model: Model,
 ): { readonly partition: Partition; readonly blame: Blame } | undefined {
   for (const partition of partitions) {
     const culprit = findImpossibleResult(partition.actions, model);
     if (culprit !== undefined) return { partition, blame: { culprit, isLocated: true, conflict: [culprit] } };
+    const conflict = findLinearConflict(partition.actions, model);
+    if (conflict === undefined) continue;
+    const observers = conflict.filter(({ action }) => action.result !== undefined || action.f === 'cas');
+    const last = (lastCompleted(observers) ?? lastCompleted(conflict)) as ActionEntry;
+    const counterexample = conflict.map(({ operation }) => operation);
+    return { partition, blame: { culprit: last, isLocated: true, conflict, counterexample } };
   }
   return undefined;
 }

@@ -23,7 +23,7 @@ export interface LinearizabilityResult {
 export interface Violation {
   /** The key of the violated partition. */
   readonly key: Value | undefined;
-  /** The first operation whose completion makes the history non-linearizable. */
+  /** The first operation whose completion makes the history non-linearizable. A linear check may name a later one. */
   readonly culprit: Operation;
   /** False if the budget ran out first. `culprit` then only marks where the search failed, and may be correct. */
   readonly isLocated: boolean;
@@ -39,6 +39,8 @@ export interface Violation {
   readonly longestPrefix: readonly number[] | undefined;
   /** All checked operations of the partition. */
   readonly operations: readonly Operation[];
+  /** The conflicting operations, if a linear check found them in a partition that is too hard to search. */
+  readonly counterexample?: readonly Operation[] | undefined;
 }
 
 export interface PossibleState {

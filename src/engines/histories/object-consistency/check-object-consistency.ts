@@ -8,7 +8,7 @@
  * and every model on other objects, requires a search for a legal order (`legal-order-search.ts`). Only linearizability
  * is checked per object, because no weaker model is local.
  *
- * Above a size limit, linear scans still find violations (`register-suspects.ts`, `object-conflicts.ts`).
+ * If a check reaches a limit, linear scans still find violations (`linear-checks.ts`).
  *
  * Causal models are decided only for reads and writes: for other objects it is unknown which update an operation
  * observed.

@@ -28,6 +28,8 @@ export function explainConflict(conflict: RegisterConflict, table: RegisterTable
   const links = mergeProcessOrder(linksOf(conflict));
   const steps = new Set(links.flatMap(({ from, to }) => [from, to]));
   if (conflict.kind !== 'cycle') steps.add(conflict.read);
+  // Merging the process order can skip the overwriting write.
+  if ('by' in conflict) steps.add(conflict.by);
   if (conflict.kind !== 'unwritten') addSupport(conflict.order, links, steps);
   const operations = [...steps].sort((a, b) => a - b).flatMap((step) => table.steps[step]?.entry.operation ?? []);
   return { sentence: `${preamble}${sentenceOf(conflict, links, formatter)}`, operations };

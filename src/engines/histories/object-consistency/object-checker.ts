@@ -1,5 +1,5 @@
 /** Checks one history against one consistency model at a time, and explains violations with a small counterexample. */
-import { type Budget, stepBudget, subBudget } from '../../../kernel/budget.ts';
+import { type Budget, subBudget } from '../../../kernel/budget.ts';
 import { minimize, minimizeViolation } from '../explanation/minimize-history.ts';
 import type { History, Operation } from '../history.ts';
 import type { CheckFunction } from '../linearizability/culprit.ts';
@@ -9,7 +9,7 @@ import { interpretAll } from '../linearizability/partition.ts';
 import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import type { ActionEntry, Model } from '../models/model.ts';
 import { explainConflict } from './explain-conflict.ts';
-import type { OrderProblem } from './legal-order-search.ts';
+import { conflictIn, forcedOrder, registerSuspects } from './linear-checks.ts';
 import { findObjectConflicts, type ObjectConflict } from './object-conflicts.ts';
 import { implies, type ObjectModel } from './object-models.ts';
 import {
@@ -19,10 +19,9 @@ import {
   searchViews,
   viewsUnsupportedReason,
 } from './object-views.ts';
-import { checkRegisters, type RegisterConflict, unambiguousSources } from './reads-from-search.ts';
-import { suspectTables } from './register-suspects.ts';
+import { checkRegisters, type RegisterConflict } from './reads-from-search.ts';
 import { hasOnlyRegisters, type RegisterTable, registerTable } from './register-table.ts';
-import { findSequentialConflict, type ViewModel } from './register-views.ts';
+import type { ViewModel } from './register-views.ts';
 
 export type ModelResult =
   | { readonly verdict: 'holds' }
@@ -37,8 +36,6 @@ const REGISTER_OPERATIONS_MAX = 2_000;
 export const OPERATIONS_MAX = 20_000;
 const STEPS_TO_EXPLAIN = 200_000;
 const STEPS_PER_CHECK = 10_000;
-/** A compare-and-set cannot read its own write, so three writes leave at least two candidates. */
-const WRITES_TO_SHOW_AMBIGUITY = 3;
 
 const LISTED_OPERATIONS_MAX = 8;
 const NO_SOURCES = 'the reads-from relation is known only for reads and writes of single registers';
@@ -72,7 +69,7 @@ export class ObjectChecker {
     if (model === 'linearizable') return this.linearizable(budget);
     const result = this.checkExactly(model, budget);
     if (result.verdict !== 'unknown') return result;
-    return (this.isOversized ? this.refuteRegisters(model, budget) : undefined) ?? this.refuteObjects(model) ?? result;
+    return this.refuteRegisters(model, budget) ?? this.refuteObjects(model) ?? result;
   }
 
   private checkExactly(model: Exclude<ObjectModel, 'linearizable'>, budget: Budget): ModelResult {
@@ -82,12 +79,10 @@ export class ObjectChecker {
     return this.table === undefined ? this.views(model, budget) : this.registers(model, this.table, budget);
   }
 
-  /** The first call scans the history with its budget, and later calls use that scan. */
+  /** The first call scans the history, and later calls use that scan. */
   private refuteRegisters(model: Exclude<ObjectModel, 'linearizable'>, budget: Budget): ModelResult | undefined {
-    if (this.suspects === undefined) {
-      const table = registerTable(this.actions, this.model, WRITES_TO_SHOW_AMBIGUITY);
-      this.suspects = table === undefined ? [] : suspectTables(table, budget);
-    }
+    // Below the size limit, a search has already exhausted the budget.
+    this.suspects ??= registerSuspects(this.actions, this.model, this.isOversized ? budget : undefined) ?? [];
     for (const part of this.suspects) {
       const conflict = conflictIn(part, model);
       if (conflict !== undefined) return this.toViolation(conflict, part);
@@ -198,22 +193,6 @@ export class ObjectChecker {
       operations,
     };
   }
-}
-
-function forcedOrder(table: RegisterTable): { conflict: RegisterConflict } | { pairs: OrderProblem['pairs'] } {
-  const { sources, unwritten } = unambiguousSources(table);
-  const common = { process: 0, sources, isOnlyChoice: true };
-  if (unwritten !== undefined) return { conflict: { kind: 'unwritten', read: unwritten, ...common } };
-  const result = findSequentialConflict(table, sources);
-  if ('kind' in result) return { conflict: { ...result, ...common } };
-  return { pairs: result.edges.map(({ from, to }) => [from, to]) };
-}
-
-/** Each read of `part` has at most one candidate write, so no search is needed. */
-function conflictIn(part: RegisterTable, model: Exclude<ObjectModel, 'linearizable'>): RegisterConflict | undefined {
-  if (model !== 'sequential') return checkRegisters(model, part, stepBudget(STEPS_TO_EXPLAIN)).conflict;
-  const order = forcedOrder(part);
-  return 'conflict' in order ? order.conflict : undefined;
 }
 
 function unknown(reason = ''): ModelResult {

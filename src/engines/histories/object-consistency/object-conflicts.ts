@@ -1,6 +1,7 @@
 /**
  * Finds violations in histories of any length in linear time, for objects other than registers: an impossible result, a
- * set or counter that only grows but shrinks for one process, and an element that is taken more often than it was put.
+ * set or counter that only grows but shrinks for one process, an element that is taken more often than it was put, and
+ * two elements that one process takes in the wrong order.
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { byObject, findImpossibleResult } from '../models/impossible-result.ts';
@@ -115,10 +116,73 @@ function* scanQueue(entries: readonly ActionEntry[]): Iterable<ObjectConflict> {
   }
 }
 
+/**
+ * Maps each take to its put, if only one put has that element. Such an element stays in the container until that take,
+ * whatever the other processes do.
+ */
+function uniquePuts(entries: readonly ActionEntry[]): ReadonlyMap<ActionEntry, ActionEntry> {
+  const puts = entries.filter(({ action }) => action.f === 'put');
+  const byElement = Map.groupBy(puts, ({ action }) => canonicalJson(action.argument));
+  const putOf = new Map<ActionEntry, ActionEntry>();
+  for (const take of entries) {
+    const { f, result = null } = take.action;
+    const candidates = f === 'take' && result !== null ? byElement.get(canonicalJson(result)) : undefined;
+    if (candidates?.length === 1) putOf.set(take, candidates[0] as ActionEntry);
+  }
+  return putOf;
+}
+
+function* scanFifoQueue(entries: readonly ActionEntry[]): Iterable<ObjectConflict> {
+  yield* scanQueue(entries);
+  const putOf = uniquePuts(entries);
+  for (const session of sessionsOf(entries)) {
+    /** By producer: the previous element that this process took. */
+    const previous = new Map<number, readonly [put: ActionEntry, take: ActionEntry]>();
+    for (const take of session) {
+      const put = putOf.get(take);
+      if (put === undefined) continue;
+      const { process, invoked } = put.operation;
+      const earlier = previous.get(process);
+      previous.set(process, [put, take]);
+      if (earlier === undefined || earlier[0].operation.invoked <= invoked) continue;
+      const ordered = [put, ...earlier, take].sort((a, b) => a.operation.invoked - b.operation.invoked);
+      if (process === take.operation.process) {
+        const headline = 'a process dequeued two of its own elements out of order';
+        yield { violates: ['read-your-writes', 'monotonic-writes'], headline, entries: ordered };
+      } else {
+        const headline = 'a process dequeued two elements of one producer out of order';
+        yield { violates: ['monotonic-writes'], headline, entries: ordered };
+      }
+    }
+  }
+}
+
+/** Replays the elements that one process both pushed and popped. Another consumer could pop between two pushes. */
+function* scanStack(entries: readonly ActionEntry[]): Iterable<ObjectConflict> {
+  yield* scanQueue(entries);
+  const putOf = uniquePuts(entries);
+  for (const session of sessionsOf(entries)) {
+    const takeOf = new Map(session.map((take) => [putOf.get(take), take]));
+    const stack: (readonly [put: ActionEntry, take: ActionEntry])[] = [];
+    for (const entry of session) {
+      const top = stack.at(-1);
+      if (entry === top?.[1]) stack.pop();
+      const take = takeOf.get(entry);
+      if (take === undefined || take.operation.invoked < entry.operation.invoked) continue;
+      if (top !== undefined && top[1].operation.invoked < take.operation.invoked) {
+        const headline = 'a process popped two of its own elements out of order';
+        yield { violates: ['read-your-writes', 'monotonic-writes'], headline, entries: [top[0], entry, top[1], take] };
+        break;
+      }
+      stack.push([entry, take]);
+    }
+  }
+}
+
 const SCANS: Readonly<Partial<Record<string, Scan>>> = {
   set: scanSet,
   counter: scanCounter,
-  'fifo-queue': scanQueue,
+  'fifo-queue': scanFifoQueue,
   'unordered-queue': scanQueue,
-  stack: scanQueue,
+  stack: scanStack,
 };

@@ -4,11 +4,13 @@ import { caseCount } from '../../../../scripts/testdata/test-size.ts';
 import { stepBudget } from '../../../kernel/budget.ts';
 import { createPrng, type Prng } from '../../../kernel/prng.ts';
 import type { History, Operation, Value } from '../history.ts';
+import { checkBySearch } from '../linearizability/explain-violation.ts';
 import { checkLinearizability } from '../linearizability/linearizability.ts';
-import { interpretAll } from '../linearizability/partition.ts';
+import { interpretAll, partitionHistory } from '../linearizability/partition.ts';
 import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { checkObjectConsistency } from './check-object-consistency.ts';
+import { findLinearConflict } from './linear-checks.ts';
 import { ObjectChecker, OPERATIONS_MAX } from './object-checker.ts';
 import { findObjectConflicts } from './object-conflicts.ts';
 import { OBJECT_MODELS, type ObjectModel } from './object-models.ts';
@@ -132,10 +134,41 @@ describe('other objects', () => {
           if (verdict !== 'violated') expect({ actions, violates, verdict }).toBeUndefined();
       }
     }
-    expect(headlines.size, 'every kind of conflict').toBe(7);
+    // The next test covers the order conflicts, which these histories rarely have.
+    expect(
+      [...headlines].filter((each) => !each.endsWith('out of order')),
+      'every other kind',
+    ).toHaveLength(7);
   });
 
   const step = (f: string, input: Value, output: Value = null, process = 0): Step => ({ process, f, input, output });
+
+  it.each(['fifo-queue', 'stack'] as const)('the search confirms each order conflict of a %s', (name) => {
+    const rng = createPrng(7);
+    const model = modelOf({ name });
+    const [put, take] = name === 'stack' ? (['push', 'pop'] as const) : (['enqueue', 'dequeue'] as const);
+    const headlines = new Set<string>();
+    for (let index = 0; index < 5 * HISTORIES; index++) {
+      const contents: number[] = [];
+      const steps = Array.from({ length: 8 }, (_, at): Step => {
+        const process = rng.nextInt(3) === 0 ? 1 : 0;
+        if (contents.length > 0 && rng.nextInt(2) === 0)
+          return step(take, null, contents.splice(rng.nextInt(contents.length), 1)[0], process);
+        contents.push(rng.nextInt(5) === 0 ? 0 : at);
+        return step(put, contents.at(-1) as number, null, process);
+      });
+      const open: Step[] = index % 2 === 0 ? [] : [{ process: 2, f: take, outcome: 'open' }];
+      const actions = interpretAll(historyOf([...open, ...steps]).operations, model);
+      for (const { violates, headline } of findObjectConflicts(actions, model)) {
+        const views = SEARCHED_VIEWS.filter((view) => violates.includes(view));
+        const results = views.map((view) => searchViews(view, actions, model, stepBudget(1e6)));
+        for (const { verdict } of [...results, searchSequentialOrder(actions, model, [], stepBudget(1e6))])
+          if (verdict !== 'violated') expect({ steps, violates, verdict }).toBeUndefined();
+        headlines.add(headline);
+      }
+    }
+    expect(headlines.size, 'every kind of order conflict').toBe(name === 'stack' ? 1 : 2);
+  });
 
   it.each<[ModelSpec['name'], ObjectModel, readonly Step[]]>([
     ['set', 'causal', [step('add', 1), step('read', null, [1, 2])]],
@@ -145,6 +178,17 @@ describe('other objects', () => {
     ['counter', 'read-your-writes', [step('add', 1), step('read', null, 0)]],
     ['counter', 'monotonic-reads', [step('add', 1, null, 1), step('read', null, 1), step('read', null, 0)]],
     ['fifo-queue', 'pram', [step('enqueue', 1), step('dequeue', null, 2)]],
+    [
+      'fifo-queue',
+      'sequential',
+      [step('enqueue', 1), step('enqueue', 2), step('dequeue', null, 2), step('dequeue', null, 1)],
+    ],
+    [
+      'fifo-queue',
+      'pram',
+      [step('enqueue', 1), step('enqueue', 2), step('dequeue', null, 2, 1), step('dequeue', null, 1, 1)],
+    ],
+    ['stack', 'sequential', [step('push', 1), step('push', 2), step('pop', null, 1), step('pop', null, 2)]],
     ['unordered-queue', 'pram', [step('enqueue', 1), step('dequeue', null, 1), step('dequeue', null, 1)]],
     ['stack', 'sequential', [step('push', 1), step('pop', null, 1), step('pop', null, 1, 1)]],
     ['kv', 'sequential', [step('append', 1), step('get', null, [1, 2])]],
@@ -173,4 +217,58 @@ it('a linearizability search that reaches its limit still reports an unwritten v
     checkLinearizability(historyOf([...writes, { process: 1, f: 'read', output }]), REGISTERS, {}, stepBudget(100));
   expect(check(2).verdict).toBe('unknown');
   expect(check(7).violation).toMatchObject({ culprit: { id: 30_000 }, isUnwritten: true });
+});
+
+describe('a search that reaches a limit', () => {
+  const open = Array.from({ length: 70 }, (_, at): Step => {
+    return { process: 100 + at, f: 'cas', input: [at % 7, (3 * at + 1 + Math.floor(at / 7)) % 7], outcome: 'open' };
+  });
+  const history = historyOf([
+    ...open,
+    { process: 1, f: 'write', input: 0 },
+    ...Array.from({ length: 38 }, (_, at): Step => ({ process: 1, f: 'read', output: (at * at) % 7 })),
+    { process: 0, f: 'write', input: 77 },
+    { process: 0, f: 'write', input: 78 },
+    { process: 0, f: 'read', output: 77 },
+  ]);
+
+  it.each([
+    ['steps', {}, 100],
+    ['memory', { bytesMax: 1 }, 1e6],
+  ])('of %s does not hide a stale read from the linearizability check', (_, options, steps) => {
+    const { violation, decidedBy } = checkLinearizability(history, REGISTERS, options, stepBudget(steps));
+    expect(decidedBy).toEqual([]);
+    expect(violation?.culprit.output).toBe(77);
+    expect(violation?.counterexample?.map(({ input, output }) => input ?? output)).toEqual([77, 78, 77]);
+  });
+
+  it.each(['read-your-writes', 'causal', 'sequential'] as const)('does not hide a stale read from %s', (model) => {
+    expect(new ObjectChecker(history, REGISTERS).check(model, stepBudget(0))).toMatchObject({
+      verdict: 'violated',
+      operations: [{ input: 77 }, { input: 78 }, { output: 77 }],
+    });
+  });
+
+  it('has no linear conflict unless the full search is violated, even if a process overlaps itself', () => {
+    const rng = createPrng(11);
+    let confirmed = 0;
+    for (let index = 0; index < HISTORIES; index++) {
+      const sizes = { operations: 8, processes: 3, openOneIn: 6, faultyOneIn: 2 };
+      const cases = [
+        { spec: REGISTERS, ...historyOf(randomSteps(rng, index % 3 !== 0)) },
+        ...RANDOM_OBJECTS.map((object) => ({ spec: object.spec, ...randomHistory(rng, object, sizes) })),
+      ];
+      for (const { spec, operations } of cases) {
+        const model = modelOf(spec);
+        const merged = index % 2 === 0 ? operations : operations.map((each) => ({ ...each, process: 0 }));
+        for (const { actions } of partitionHistory({ operations: merged, processes: [], remarks: [] }, model)) {
+          if (findLinearConflict(actions, model) === undefined) continue;
+          confirmed += 1;
+          const verdict = checkBySearch(actions, model, 1e8, stepBudget(1e7));
+          if (verdict !== 'violated') expect({ spec, actions, verdict }).toBeUndefined();
+        }
+      }
+    }
+    expect(confirmed).toBeGreaterThan(HISTORIES / 2);
+  });
 });
