@@ -1,4 +1,5 @@
 /** Masks every value below the name of a credential, at any depth and in any of the notations that programs print. */
+import { encodedValues } from './encoded-text.ts';
 import { AMBIGUOUS_WORD, CREDENTIAL_WORDS, isCredentialName, isDescriptiveName, isSecretName } from './names.ts';
 import { looksRandom } from './tokens.ts';
 import {
@@ -14,29 +15,38 @@ import {
   quotedValue,
   type Value,
 } from './values.ts';
+import { xmlValues } from './xml-values.ts';
 
 const Q = `(?:${QUOTE})?`;
 const otlpMember = (name: string): string => `"key":"${name}","value":`.replaceAll('"', () => QUOTE);
 const PAIR_NAME = `(?:name|key|header|field)${Q} ?[=:] ?${Q}`;
 /** Jaeger and others put a short member, such as the type, between a name and its value. */
 const PAIR_GAP = String.raw`${Q}(?:[,\s]|\\+n){1,40}(?:${QUOTE}\w{1,20}${QUOTE}: ?${Q}\w{1,20}${Q}, ?){0,2}?${Q}`;
+/** The end of the decoration around a name: `user[password]`, `cs(Cookie)`, `%{Cookie}i`. A sentence may have `(password):`. */
+const DECORATION = String.raw`(?:\]|%5D|(?:\)|\}[io]?)(?=${QUOTE} ?:|=))${Q}`;
+/** The directives of Redis and Sentinel whose argument is a password. */
+const DIRECTIVES = 'requirepass|masterauth|primaryauth|sentinel-pass|tls-[a-z-]{1,20}-pass';
+const FLAG_OR_DIRECTIVE = new RegExp(`^(?:--|(?:${DIRECTIVES})$)`);
 /** The text between a name and its value. */
 const SEPARATORS = [
   // `{"name":"X","value":"v"}`, and the same in YAML, XML and Go.
-  String.raw`(?<=${PAIR_NAME}[\w.-]{1,80})${PAIR_GAP}[a-z]{0,12}values?${Q}[ \t]?[=:][ \t]?`,
-  String.raw`${Q}\]?[ \t]{0,30}(?:=>|->|:=|[=:]|%3D|\\+u003d)[ \t]{0,3}(?:b(?=['"]))?`,
+  String.raw`(?<=${PAIR_NAME}[\w.([\]-]{1,80})[\])]?${PAIR_GAP}[a-z]{0,12}values?${Q}[ \t]?[=:][ \t]?`,
+  String.raw`${Q}(?:${DECORATION})?[ \t]{0,30}(?:=>|->|:=|[=:]|%3D|\\+u003d)[ \t]{0,3}(?:b(?=['"]))?`,
   // A pair or a list of arguments: `["X", "v"]`.
   String.raw`(?<='[\w.-]{1,80})\\*',[ \t]?b?(?=\\*'[^']*'(?!:)|[[{])|(?<="[\w.-]{1,80})\\*",[ \t]?(?=\\*"(?:[^"\\]|\\+[^"\\])*\\*"(?!:)|[[{\d])`,
-  String.raw`(?<=<[\w:.-]{1,80})(?: [^<>\n]{0,300})?>(?=[^<\s]{1,500}<\/)`,
+  // Quoted words, as MONITOR prints them: `"X" "v"`.
+  String.raw`(?<="[\w.:-]{1,80})\\*" (?=\\*")`,
+  // The name of an XML element. Only this separator is empty.
+  String.raw`(?<=<[\w:.-]{1,80})(?=[ >])`,
   // A flag, a directive of Redis, or a name with an underscore, which is no word of a sentence.
-  String.raw`(?<=(?:^|[\s"'[(])(?:--?[\w.-]{1,60}|requirepass|masterauth|primaryauth|\w{1,40}_\w{1,40}))${Q}[ \t]+(?!-)`,
+  String.raw`(?<=(?:^|[\s"'[(])(?:--?[\w.-]{1,60}|${DIRECTIVES}|\w{1,40}_\w{1,40}))${Q}[ \t]+(?!-)`,
   // The same in OTLP that a line quotes, which is not converted to plain values.
   String.raw`(?<=stringValue${QUOTE}:${QUOTE}[\w.-]{1,80})${QUOTE}\}(?:,(?=\{${QUOTE}[a-z]+Value)|\},\{${otlpMember('value')})`,
   // Zipkin's exporters join a list of arguments with commas.
   String.raw`(?<=,--[\w.-]{1,60}),(?!-)`,
 ];
 /** A flattened name has its path after the word: `credentials.db=…`, `"cookie.0":…`, `password[new]=…`. */
-const PATH = String.raw`(?:\.[\w-]{1,40}|\[\w{0,40}\]){1,12}(?=${QUOTE} ?:|=)`;
+const PATH = String.raw`(?:\.[\w-]{1,40}|\[\w{0,40}\]|%5B\w{0,40}%5D){1,12}(?=${QUOTE} ?:|=)`;
 /** A name that only contains a word, such as `SECRET_KEY_BASE` or `STRIPE_KEY`, is matched by the third group. */
 const LABEL = new RegExp(
   String.raw`(?:(${CREDENTIAL_WORDS})\d{0,2}(${PATH})?|((?:passw|secret|token|credential|_key|_salt|_pat\b)[\w.-]{0,40}))(?![\w.])(${SEPARATORS.join('|')})`,
@@ -56,13 +66,22 @@ const BARE_VALUE = /(?:[^\s"'\\&<]|'(?=\w)|&(?![\w.%[\]-]+=|&)|<(?!\/)|\\+(?![\\
 const HEADER_VALUE = /[^"\\\n]*/y;
 /** An element of a list, such as `["A=b c"]`, has one variable or flag, whose value may contain spaces. */
 const ELEMENT_START = /[[,] ?(\\*["'])(?:[A-Z\d_]+|--[\w.-]+)=$/;
+/** After a command such as `HSET`, a value follows a name. After `HMGET`, another name does. */
+const SET_COMMAND = /"[hm]?set(?:nx)?\\*" [^\n]*$/i;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
 const WORDS = /^[A-Za-z][a-z]*(?:[ _.-][A-Za-z][a-z]*)*$|^[A-Z_]+$/;
 
 /** With `isStrict`, only a random value under an unambiguous name is masked. */
 export function maskLabeledValues(text: string, isStrict: boolean): string {
-  const masked = maskValues(text, secretsAfterNames(text, isStrict));
-  return maskValues(masked, secretsBeforeNames(masked, isStrict));
+  let masked = text;
+  for (const secretsIn of [secretsAfterNames, secretsBeforeNames]) {
+    masked = maskValues(masked, secretsIn(masked, isStrict));
+    masked = maskValues(
+      masked,
+      encodedValues(masked, (decoded) => secretsIn(decoded, isStrict)),
+    );
+  }
+  return masked;
 }
 
 interface Label {
@@ -72,6 +91,8 @@ interface Label {
   readonly word: string | undefined;
   readonly path: string | undefined;
   readonly separator: string;
+  /** Whether the name is an element of a list whose next element may be another name. */
+  readonly isListed: boolean;
 }
 
 function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
@@ -80,11 +101,20 @@ function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
   for (const { 0: whole, 1: word, 2: path, 3: part = '', 4: separator = '', index } of matchesIn(text, LABEL)) {
     if (index < maskedUntil) continue;
     const prefix = NAME_START.exec(text.slice(Math.max(0, index - 60), index))?.[0] ?? '';
-    const label = { name: prefix + (word ?? part), word, path, separator };
-    if (word === undefined && !mayBeSecret(label.name, part)) continue;
+    const name = prefix + (word ?? part);
+    const isListed =
+      /^\\*["'],\s?b?$/.test(separator) ||
+      (/^\\*" $/.test(separator) &&
+        !name.includes('_') &&
+        !SET_COMMAND.test(text.slice(Math.max(0, index - 300), index)));
+    const label = { name, word, path, separator, isListed };
+    if (word === undefined && !mayBeSecret(name, part)) continue;
+    const isElement = separator === '';
+    if (isElement && index < scannedUntil) continue;
     const from = index + whole.length;
     const keyQuote = /\\*["'](?=\}?\s*[:,]\s*$)/.exec(separator)?.[0] ?? '';
-    const nested = index < scannedUntil ? undefined : nestedValues(text, from, keyQuote);
+    const element = isElement ? xmlValues(text, from, word !== undefined) : undefined;
+    const nested = element ?? (index < scannedUntil ? undefined : nestedValues(text, from, keyQuote));
     scannedUntil = nested?.until ?? scannedUntil;
     for (const value of nested?.scalars ?? scalarAfter(label, text, from, keyQuote)) {
       const content = text.slice(value.from, value.until);
@@ -104,7 +134,7 @@ function mayBeSecret(name: string, part: string): boolean {
 }
 
 function isSecret(label: Label, { isQuoted, key }: Value, value: string, isStrict: boolean): boolean {
-  const { name, word, path, separator } = label;
+  const { name, word, path, separator, isListed } = label;
   if (word === undefined) return looksRandom(value);
   if (name === 'PWD' && value.startsWith('/')) return false;
   const prefix = name.slice(0, -word.length);
@@ -121,13 +151,13 @@ function isSecret(label: Label, { isQuoted, key }: Value, value: string, isStric
   if (member !== undefined) return !(isPlain && isDescriptiveName(member));
   const isWord = /^[A-Za-z][a-z]{0,14}:?$/.test(value);
   // Two quoted words are often a list of names, and a flag without a value is followed by any word.
-  if (/^\\*["'],\s?b?$/.test(separator) && !name.startsWith('-')) {
+  if (isListed && !name.startsWith('-')) {
     const isName =
       /^[a-z][A-Za-z_]*$/.test(value) ||
       (isAmbiguous && (/^auth$/i.test(word) || value.length < 6 || NUMBER.test(value)));
     return !isName || looksRandom(value);
   }
-  if (/^\s+$/.test(separator) && !/^(?:--|requirepass$|(?:master|primary)auth$)/.test(name))
+  if (/^\s+$/.test(separator) && !FLAG_OR_DIRECTIVE.test(name))
     return name.startsWith('-') ? !isWord : looksRandom(value);
   // A word continues a sentence, and a number is a fencing token or a position on a ring.
   return isQuoted || !isAmbiguous || !(/^-?\d+$/.test(value) || (isWord && !separator.includes('=')));

@@ -27,6 +27,17 @@ test.each([
   ['{"db.query.text":"AUTH app swordfish"}', '{"db.query.text":"AUTH app ***"}'],
   ['MIGRATE db2 6379 "" 0 5000 AUTH swordfish KEYS a', 'MIGRATE db2 6379 "" 0 5000 AUTH *** KEYS a'],
   ['ACL SETUSER app on >swordfish ~cart:* +get', 'ACL SETUSER app on >*** ~cart:* +get'],
+  ['{"name":"auth","args":["default","swordfish"]}', '{"name":"auth","args":["default","***"]}'],
+  ['"hset" "u" "password" "swordfish" "age" "3"', '"hset" "u" "password" "***" "age" "3"'],
+  [
+    '<auth type="a:b"><user>ann</user><pin>12</pin></auth><n>1</n>',
+    '<auth type="a:b"><user>ann</user><pin>***</pin></auth><n>1</n>',
+  ],
+  ['<secrets>\n  <db>a</db>\n</secrets>', '<secrets>\n  <db>***</db>\n</secrets>'],
+  [
+    '?q=%7B%22password%22%3A%22a%22%2C%22n%22%3A1%7D&page=2',
+    '?q=%7B%22password%22%3A%22***%22%2C%22n%22%3A1%7D&page=2',
+  ],
 ])('masks %s', (line, expected) => {
   expect(maskCredentials(line)).toBe(expected);
   expect(mayHaveCredential(line)).toBe(true);
@@ -142,8 +153,17 @@ test.each([
   '{"gen_ai.usage.input_tokens":"12","gen_ai.token.type":"input","tokens":{"input":12}}',
   'owns tokens: [-9223372036854775808, 42]',
   'auth.go:12 failed to list secrets: forbidden, with -Djava.security.auth.login.config=/etc/jaas.conf',
+  '{"service":"auth","args":["serve"]} {"name":"auth","args":["--port","80"]}',
+  'validate(password): too short, in List<Token> tokens of <b>shop</b>',
+  'usage: login <password> <host> and more',
+  '"hmget" "u" "password" "email"',
+  'GET /a?q=%7B%22user%22%3A%22ann%22%7D&fields%5B%5D=password&msg=invalid%20token%3A%20expired',
 ])('keeps the ids and the words of %s', (line) => {
   expect(maskCredentials(line)).toBe(line);
+});
+
+test('a line may have a credential if it has the shape of one with a percent-encoded name', () => {
+  expect(mayHaveCredential('GET /login?user%5Bemail%5D=a')).toBe(true);
 });
 
 test('a name in a model or in code labels no evident credential', () => {

@@ -44,6 +44,8 @@ function mask(text: string, isStrict: boolean): string {
 
 /** Whether text with these words may have a credential, whatever its numbers are. */
 export function mayHaveCredential(text: string): boolean {
+  // The shape of a log line omits a name that follows a percent-encoded character, because it has a digit.
+  if (/%[a-z]{0,20}\d/i.test(text)) return true;
   if (LABEL_HINT.test(text) || POSITION_HINT.test(text) || URL_PARAMETER_HINT.test(text)) return true;
   // Without a label or a position, a credential is a token or a key, and never a short word.
   return !/^[a-z -]{0,12}$/.test(text) && maskCredentials(text) !== text;

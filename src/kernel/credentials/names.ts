@@ -5,7 +5,8 @@ export const CREDENTIAL_WORDS = [
   'pass(?:word|wd|phrase|code)(?:s|[_-]?(?:confirm(?:ation)?|hash))?',
   '(?:require|store|key|bind|db|ssh)pass',
   '(?:master|primary)auth',
-  '(?<![a-z])(?:pwd|pw|pass|sig|auth|jwt)',
+  // A percent-encoded character before a word may end with a letter.
+  '(?<!(?<!%\\d)[a-z])(?:pwd|pw|pass|sig|auth|jwt)',
   'secret(?:s|[_-]?(?:string|value))?',
   'tokens?',
   'credentials?',

@@ -25,6 +25,8 @@ const ADDRESSES: readonly RegExp[] = [
   /(\b\w{1,100}:)([^\s"\\]{1,200})(?=@(?:tcp|unix)\()/g,
   /((?:jdbc:oracle:\w+:|\b(?:sqlplus|expdp|impdp)(?: -\w+)* )\w{1,100}\/)([^\s"\\]{1,200})(?=@)/g,
   /(hooks\.slack\.com\/(?:services|workflows|triggers)\/|discord(?:app)?\.com\/api\/webhooks\/\d+\/|webhook\.office\.com\/webhookb2\/|api\.telegram\.org\/bot)([\w/@:-]{16,})/g,
+  // The cookieless session id and login ticket of ASP.NET: `/(S(…)F(…))/`.
+  /([SF]\()(?<=\/\((?:[A-Z]\([\w-]{1,500}\)){0,3}[SF]\()([\w-]{8,})(?=\))/g,
 ];
 const COMMANDS: readonly RegExp[] = [
   ...PASSWORD_FLAGS.map(
@@ -34,6 +36,8 @@ const COMMANDS: readonly RegExp[] = [
   /(\b(?:password|identified(?: with \S+)? (?:by|as))[ (]')([^'"\n]*)(?=')/gi,
   /(\bIDENTIFIED BY (?:\\*")?)(?!PASSWORD|RANDOM)([^\s"'\\;]+)/g,
   /(\bpassword (?:is |was )?generated for \S{1,100}: )([^\s"\\]+)/gi,
+  // The last argument of a call that logs in or sets a password: `db.auth("app", "…")`.
+  /((?:\b(?:auth|authenticate|login|changeUserPassword)\(\\*["'][^"'\\\n]{0,100}\\*["'], ?|(?:\.auth|\bsetPassword)\()\\*["'])((?<=')[^'"\n]{1,500}(?='\))|(?<=")(?:[^"\\\n]|\\+[^"\\\n]){1,500}(?=\\*"\)))/g,
   // The private members of a JSON web key (RFC 7518, section 6).
   /("(?:[kdpq]|d[pq]|qi)\\*": ?\\*")(?<="kty\\*"[^{}]{0,5000})([\w-]{16,})/g,
   // Django's session cookie, and a line of Redis's ACL file. A session of ZooKeeper starts with `0x`.
@@ -48,7 +52,7 @@ const URL_USER = /(?<=:\/\/)[\w.~%-]{20,500}(?=:?(?:\*{3}|x-oauth-basic)?@)/g;
 const PLACEHOLDER = /^(?:\$?[A-Z_]*PASS[A-Z_]*|\{\{?\w+\}?\}|\$\w+)$/;
 
 export const POSITION_HINT = new RegExp(
-  String.raw`:\\*\/\\*\/[^\s"]*@|@(?:tcp|unix)\(|jdbc:oracle|sqlplus|expdp|impdp|hooks?[./]|telegram|bearer|identified |sessionid=|user \S{1,100} o(?:n|ff) .{0,500}>|"kty\\*"|\b(?:${PASSWORD_FLAGS.map(([programs]) => programs).join('|')})\b.{0,500}[\s"']-`,
+  String.raw`:\\*\/\\*\/[^\s"]*@|@(?:tcp|unix)\(|jdbc:oracle|sqlplus|expdp|impdp|hooks?[./]|telegram|bearer|login\(|\/\([A-Z]\(|identified |sessionid=|user \S{1,100} o(?:n|ff) .{0,500}>|"kty\\*"|\b(?:${PASSWORD_FLAGS.map(([programs]) => programs).join('|')})\b.{0,500}[\s"']-`,
   'i',
 );
 

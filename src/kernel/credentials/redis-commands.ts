@@ -1,19 +1,39 @@
 /**
  * Masks the passwords in the commands of Redis, Valkey and Sentinel. A command may be plain text, the quoted form of
- * MONITOR, a printed list, or RESP. The syntax is that of https://redis.io/docs/latest/commands/.
+ * MONITOR, a printed list or object, or RESP. The syntax is that of https://redis.io/docs/latest/commands/.
  */
 import { looksRandom } from './tokens.ts';
-import { AFTER_STRING, maskValues, matchAt, matchesIn, NO_SECRET, QUOTE, quotedValue, type Value } from './values.ts';
+import {
+  AFTER_STRING,
+  maskValues,
+  matchAt,
+  matchesIn,
+  NO_SECRET,
+  nestedValues,
+  QUOTE,
+  quotedValue,
+  type Value,
+} from './values.ts';
 
 const KEYWORD =
   /(?:(?<![\w./-])|(?<=\\n))(?:auth2?|setuser|requirepass|masterauth|primaryauth|(?:auth|sentinel|tls-[a-z-]{1,20})-pass)(?![\w./-])/gi;
-/** The text between two arguments. The group is the opening quote of the second. ioredis and Redis's errors label `args`. */
+/** The text between two arguments. The group is the opening quote of the second. Redis's errors and spans label it. */
 const GAP = new RegExp(
-  String.raw`(?:${QUOTE}(?:, ?|[ \t]|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:|,\s*(?:${QUOTE})?args(?:${QUOTE})?: ?\[ ?)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
+  String.raw`(?:${QUOTE}(?:, ?${QUOTE}db\.query\.parameter\.\d${QUOTE}: ?|, ?|[ \t]|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
   'y',
 );
+/** A client prints a command as an object, with a member for its name and a member for the list of its arguments. */
+const NAME_MEMBER = String.raw`(?:name|cmd|command|type)(?:${QUOTE})? ?[=:] ?(?:${QUOTE}|\()?$`;
+const LIST_MEMBER = String.raw`(?:args|argv|arguments|params)(${QUOTE})? ?[=:] ?(?=\[)`;
+const NEXT_LIST = new RegExp(LIST_MEMBER, 'i');
+const IS_NAME_MEMBER = new RegExp(NAME_MEMBER, 'i');
+const LIST_AFTER = new RegExp(String.raw`(?:${QUOTE}|\))?,?\s*(?:${QUOTE})?(?:\w{1,20}\.)?${LIST_MEMBER}`, 'iy');
+/** Other members may come between. A service may be named `auth` too, so this applies only to `AUTH`. */
+const LIST_LATER = new RegExp(String.raw`[^{}\n]{0,300}?\b${LIST_MEMBER}`, 'iy');
+const LIST_BEFORE = new RegExp(String.raw`\b${LIST_MEMBER}(?=[^\]]*\], ?(?:${QUOTE})?${NAME_MEMBER})`, 'i');
 const BARE_ARGUMENT = /(?:[^\s"'\\]|'(?=\w)|\\+(?![\\"'nrt]))+/y;
 const ARGUMENTS_MAX = 60;
+const LIST_LENGTH_MAX = 4_000;
 /** After this text, `AUTH` is a command and not a word of a sentence. */
 const COMMAND_START =
   /(?:\bhello(?:\W|stringValue)+\d(?:\W|stringValue)+|\bmigrate\W.*\d\W.*|(?:statement|query(?:\.text)?|command|cmd|resource)(?:\W+(?:type|string|value|stringValue))*\\*["']? ?[=:] ?\[?\\*["']|\d(?:\[\d+\])?> )$/i;
@@ -42,10 +62,15 @@ interface Argument extends Value {
 
 function passwordsAfter({ 0: keyword, index }: RegExpExecArray, text: string): Value[] {
   const name = keyword.toLowerCase();
-  const values = argumentsAt(text, index + keyword.length, name === 'setuser' ? ARGUMENTS_MAX : 3);
-  if (values.length === 0) return [];
   const window = text.slice(Math.max(0, index - 300), index);
   const before = window.slice(window.lastIndexOf('\n') + 1);
+  const members =
+    name === 'auth' && IS_NAME_MEMBER.test(before.slice(-30)) ? listMember(keyword, text, index, before) : [];
+  // The arguments of a container named `auth` are flags.
+  if (members.length > 0)
+    return members.length > 2 || members[0]?.text.startsWith('--') ? [] : authPasswords(keyword, members, before);
+  const values = argumentsAt(text, index + keyword.length, name === 'setuser' ? ARGUMENTS_MAX : 3);
+  if (values.length === 0) return [];
   // A rule adds or removes a password with `>` or `<`, and its hash with `#` or `!`. Go escapes the first two in JSON.
   if (name === 'setuser')
     return values.flatMap((value) => {
@@ -79,6 +104,25 @@ function authPasswords(keyword: string, values: readonly Argument[], before: str
   if (hasUser && first.text === 'default') return [second];
   const candidates = hasUser && !NO_USER.test(first.text) ? [first, second] : [first];
   return candidates.filter(({ text, isQuoted }) => isQuoted || !NO_PASSWORD.test(text));
+}
+
+/** The arguments of the command object whose name is at `index`. */
+function listMember(keyword: string, text: string, index: number, before: string): Argument[] {
+  const pattern = keyword === 'AUTH' ? LIST_LATER : LIST_AFTER;
+  pattern.lastIndex = index + keyword.length;
+  const earlier = LIST_BEFORE.exec(before);
+  const match = earlier ?? pattern.exec(text);
+  if (match === null) return [];
+  const start = (earlier === null ? 0 : index - before.length) + match.index + match[0].length;
+  // These limits keep the cost linear if lists are not closed.
+  const [list = ''] = text.slice(start, start + LIST_LENGTH_MAX).split(NEXT_LIST, 1);
+  return (nestedValues(list, 0, match[1] ?? '')?.scalars ?? []).map(({ from, until, ...value }) => ({
+    ...value,
+    from: start + from,
+    until: start + until,
+    text: list.slice(from, until),
+    gap: 'args',
+  }));
 }
 
 function argumentsAt(text: string, start: number, countMax: number): Argument[] {
