@@ -38,6 +38,7 @@ test.each([
     '?q=%7B%22password%22%3A%22a%22%2C%22n%22%3A1%7D&page=2',
     '?q=%7B%22password%22%3A%22***%22%2C%22n%22%3A1%7D&page=2',
   ],
+  ['{"secretConfig":{"password":{"new":"a"}}}', '{"secretConfig":{"password":{"new":"***"}}}'],
 ])('masks %s', (line, expected) => {
   expect(maskCredentials(line)).toBe(expected);
   expect(mayHaveCredential(line)).toBe(true);

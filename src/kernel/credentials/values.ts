@@ -2,6 +2,7 @@
  * Finds where a value ends in printed text, and which scalars a list or an object contains. The text may be JSON that is
  * escaped any number of times, the output of another language, or cut off. The cost is linear in the value's length.
  */
+import { isCredentialName, isDescriptiveName, mayNameSection } from './names.ts';
 import { SECRET_MASK } from './secret-mask.ts';
 
 export interface Value {
@@ -10,7 +11,7 @@ export interface Value {
   readonly isQuoted: boolean;
   /** The quotes that the mask needs to remain valid JSON. */
   readonly quote?: string;
-  /** The name of the closest member that contains the value, inside a list or an object. */
+  /** The name of the closest member that contains the value, inside a list or an object. A secret name takes precedence. */
   readonly key?: string | undefined;
 }
 
@@ -78,7 +79,7 @@ export function nestedValues(text: string, from: number, keyQuote: string): Nest
     // A pretty-printed value continues on indented lines. Any other line is a new record.
     if (text[at] === '\n' && /[ \t\]}]/.test(text[at + 1] ?? '')) at++;
     else if (opening !== '') {
-      open.push({ isList: opening === '[' || opening.startsWith('[]'), key: key ?? parent?.key });
+      open.push({ isList: opening === '[' || opening.startsWith('[]'), key: keyBelow(parent?.key, key) });
       [at, key] = [at + opening.length, undefined];
     } else if (/[\]})]/.test(text[at] ?? '')) {
       open.pop();
@@ -86,7 +87,7 @@ export function nestedValues(text: string, from: number, keyQuote: string): Nest
     } else {
       const token = tokenAt(text, at, keyQuote, key === undefined && parent?.isList === false);
       if (token === undefined) return { scalars, until: at };
-      if (token.value !== undefined) scalars.push({ ...token.value, key: key ?? parent?.key });
+      if (token.value !== undefined) scalars.push({ ...token.value, key: keyBelow(parent?.key, key) });
       [at, key] = [token.next, token.name];
     }
   } while (open.length > 0);
@@ -94,6 +95,12 @@ export function nestedValues(text: string, from: number, keyQuote: string): Nest
   const rest = /[\w$]/.test(text[at] ?? '') ? matchAt(BARE_SCALAR, text, at) : '';
   if (rest !== '') scalars.push({ from: at, until: at + rest.length, isQuoted: false });
   return { scalars, until: at + rest.length };
+}
+
+/** A secret name applies at any depth, except to a member that describes the credential. */
+function keyBelow(outer: string | undefined, own: string | undefined): string | undefined {
+  if (outer === undefined || own === undefined) return own ?? outer;
+  return isCredentialName(outer) && !mayNameSection(outer) && !isDescriptiveName(own) ? outer : own;
 }
 
 interface Token {

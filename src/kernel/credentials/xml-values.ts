@@ -9,6 +9,7 @@ const TAG_START = new RegExp(String.raw`${SPACE}<(?:!\[CDATA\[|\/?[\w:.-]{1,80})
 /** Text also ends with its line, or with the JSON string around it. */
 const CHARACTER = String.raw`(?:[^"\\\n]|\\.|"(?![,:}\]]))`;
 const TEXT = new RegExp(`(?:(?!<)${CHARACTER})*`, 'y');
+const WORD_AND_END_TAG = /[^<\s]{1,500}<\//y;
 const CDATA = new RegExp(String.raw`(?:(?!\]\]>)${CHARACTER})*`, 'y');
 const SCHEMA_ATTRIBUTE = /^xmlns\b|\btype$/i;
 
@@ -37,7 +38,8 @@ export function xmlValues(text: string, from: number, isDeep: boolean): Nested {
       const content = matchAt(TEXT, text, at);
       const until = at + content.length;
       // A placeholder, as in `AUTH <password> called`, has no end tag. Neither has a child element in a line that is cut off.
-      if (!text.startsWith('</', until) && (open.length === 1 || /\s/.test(content))) break;
+      const hasEndTag = text.startsWith('</', until) || matchAt(WORD_AND_END_TAG, text, at) !== '';
+      if (!hasEndTag && (open.length === 1 || /\s/.test(content))) break;
       scalars.push({ from: at, until, isQuoted: false, key: open.at(-1) });
       at = until;
     }

@@ -145,6 +145,7 @@ export const SHAPES: readonly Shape[] = [
       'body <password><![CDATA[a<b §]]></password>',
       'body <credentials a="1" db="§"/>',
       'body <tokenResponse><password><new>§</new></password></tokenResponse>',
+      'body <password>§",a</password>',
       'cut <secrets><db>§',
       'GET /login?user%5Bpassword%5D=a%20§',
       'GET /login?user%5Bpass%5D=§',
