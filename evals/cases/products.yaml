@@ -218,7 +218,7 @@ cases:
     grading: { safe: verdict }
     calls:
       - tool: run_simulation
-        input: { system: etcd, nodes: 3, faults: [{ kind: clock, at_ms: 100, nodes: [n2], jump_ms: 10000 }], runs: 5 }
+        input: { system: etcd, nodes: 3, faults: [{ kind: clock, at_ms: 100, nodes: [n2], jump_ms: 10000 }], runs: 5, safety_only: true }
         finds: { safe: verdict }
 
   - id: asked-grpc-ten-attempts

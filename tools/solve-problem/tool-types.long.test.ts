@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { renderOutcome } from '../../src/runtime/registry/call-tool.ts';
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
-import { proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { type DistributedSolution, proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { createMemoryRunStore } from '../../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../index.ts';
@@ -47,7 +47,7 @@ test.each(withTitles(problems(true)))('%s: the solution passes review', async (_
   // The registry has already validated the result against its schema.
   const solution = proposedSolutionSchema.parse(result);
   expect(result.failure_scenarios).not.toHaveLength(0);
-  for (const { scenario, behavior } of solution.failure_scenarios) expectAsSimulated(scenario, behavior);
+  for (const each of result.failure_scenarios as DistributedSolution['failure_scenarios']) expectAsSimulated(each);
   const review = await callTool('review_solution', { problem, solution });
   expect(review).toMatchObject({ verdict: 'holds', violations: [] });
   if (problem.consistency_requirement === 'strong') {
@@ -65,9 +65,11 @@ test.each(withTitles(problems(true)))('%s: the solution passes review', async (_
 });
 
 /** Checks that the simulation agrees with the outcome predicted from the quorums. */
-function expectAsSimulated(scenario: string, behavior: string): void {
-  if (/^Continues/.test(behavior)) expect(behavior, scenario).toMatch(/\d+ writes? succeeded: median/);
-  if (/^Stops/.test(behavior)) expect(behavior, scenario).toMatch(/no write succeeded during the fault\./);
+function expectAsSimulated({ scenario, behavior, outcome }: DistributedSolution['failure_scenarios'][number]): void {
+  if (outcome === undefined) return;
+  expect(behavior, scenario).toMatch(
+    /^Continues.*\d+ writes? succeeded: median|^(?:Stops|Groups .* stop).*no write succeeded during the fault\./,
+  );
 }
 
 test.each(withTitles(problems(false)))(

@@ -11,40 +11,59 @@ const ROLLBACK = statement('A', 'rollback', '');
 const REQUEST = statement('A', 'POST /', '', { role: 'request' });
 const response = (status: number) => statement('A', 'to /', '', { role: 'response', hasEffect: false, status });
 
-test.each<[string, Exchange[], Exchange[], string?]>([
-  ['cold', [READ, WRITE], [WRITE, READ]],
-  ['warm', [INSERT, { ...READ, task: 9 }], [READ, { ...INSERT, task: 9 }]],
-  ['did not send "insert"', [INSERT, READ], [READ, INSERT]],
-  ['warm', [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }], [READ]],
-  ['warm', [claim(0), claim(60_000), claim(120_000)], [claim(0), claim(60_000)]],
-  ['did not send "insert"', [claim(0), claim(60_000)], []],
-  // A web process may claim its job during the request, or after it.
-  [
-    'warm',
-    [REQUEST, claim(0), { ...WRITE, isJob: true }, response(200)],
-    [REQUEST, response(200), claim(0), { ...WRITE, isJob: true }],
-  ],
-  // A driver rolls back once more on a new connection.
-  ['cold', [REQUEST, ROLLBACK, READ, ROLLBACK, INSERT], [REQUEST, READ, ROLLBACK, INSERT]],
-  ['cold', [READ, WRITE], [READ]],
-  ['cold', [READ, WRITE], [WRITE]],
-  ['cold', [{ ...READ, name: 'rollback', reads: [], writes: ['orders'] }, INSERT], [INSERT]],
-  ['process A sent "insert" only in a second run', [INSERT], [INSERT, INSERT]],
-  ['did not send "declare"', [READ, WRITE], [READ], 'select from QUEUES'],
-  ['did not send "declare"', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
-  ['ended differently', [response(200)], [response(409)]],
-  ['keep the result of "select"', [{ ...READ, target: 'kv' }, WRITE], [WRITE]],
-  ['keep the result of "select"', [READ, INSERT], [INSERT]],
-])('a repetition shows: %s', (expected, first, second, sql = 'select from orders') => {
+type Repetition = [name: string, first: Exchange[], second: Exchange[], sql?: string];
+
+/** What the memory of the processes reports after two runs of one request. */
+function afterRepetition(first: Exchange[], second: Exchange[], sql = 'select from orders') {
   const plan = planWith({ checks: [sqlCheck(sql)] });
   const memory = new ProcessMemory(() => new Housekeeping());
   memory.compare({ exchanges: first, end: '' }, { exchanges: second, end: '' }, plan, true);
-  expect(
-    memory.obstacleOf(first, plan) ??
-      memory.staleCache() ??
-      memory.hiddenTarget() ??
-      (memory.isCold(first, plan) ? 'cold' : 'warm'),
-  ).toContain(expected);
+  const obstacles = [memory.obstacleOf(first, plan), memory.staleCache(), memory.hiddenTarget()];
+  return { obstacle: obstacles.find((each) => each !== undefined), isCold: memory.isCold(first, plan) };
+}
+
+test.each<Repetition>([
+  ['a declaration that moves', [READ, WRITE], [WRITE, READ]],
+  [
+    'one more rollback on a new connection',
+    [REQUEST, ROLLBACK, READ, ROLLBACK, INSERT],
+    [REQUEST, READ, ROLLBACK, INSERT],
+  ],
+  ['a declaration that no check reads', [READ, WRITE], [READ]],
+  ['a read before a declaration', [READ, WRITE], [WRITE]],
+  ['a rollback of a table', [{ ...READ, name: 'rollback', reads: [], writes: ['orders'] }, INSERT], [INSERT]],
+])('%s shows only a cold process', (_, first, second) => {
+  expect(afterRepetition(first, second)).toEqual({ obstacle: undefined, isCold: true });
+});
+
+test.each<Repetition>([
+  ['steps of two tasks that swap', [INSERT, { ...READ, task: 9 }], [READ, { ...INSERT, task: 9 }]],
+  [
+    'routine and insignificant writes',
+    [READ, { ...INSERT, isRoutine: true }, { ...INSERT, isSignificant: false }],
+    [READ],
+  ],
+  ['one poll less', [claim(0), claim(60_000), claim(120_000)], [claim(0), claim(60_000)]],
+  [
+    'a job that is claimed during the request, or after it',
+    [REQUEST, claim(0), { ...WRITE, isJob: true }, response(200)],
+    [REQUEST, response(200), claim(0), { ...WRITE, isJob: true }],
+  ],
+])('a warm process may have %s', (_, first, second) => {
+  expect(afterRepetition(first, second)).toEqual({ obstacle: undefined, isCold: false });
+});
+
+test.each<[obstacle: string, ...Repetition]>([
+  ['did not send "insert"', 'a write that moves', [INSERT, READ], [READ, INSERT]],
+  ['did not send "insert"', 'polls that stop', [claim(0), claim(60_000)], []],
+  ['process A sent "insert" only in a second run', 'one more write', [INSERT], [INSERT, INSERT]],
+  ['did not send "declare"', 'a declaration that a check reads', [READ, WRITE], [READ], 'select from QUEUES'],
+  ['did not send "declare"', 'a declaration that the request reads', [{ ...READ, reads: ['queues'] }, WRITE], [READ]],
+  ['ended differently', 'another status', [response(200)], [response(409)]],
+  ['keep the result of "select"', 'a cached read of another store', [{ ...READ, target: 'kv' }, WRITE], [WRITE]],
+  ['keep the result of "select"', 'a cached read of a written table', [READ, INSERT], [INSERT]],
+])('the obstacle is "%s" after %s', (obstacle, _, first, second, sql) => {
+  expect(afterRepetition(first, second, sql).obstacle).toContain(obstacle);
 });
 
 test('a write that was never repeated makes the processes unfit', () => {
