@@ -30,6 +30,7 @@ const FAILURES: Readonly<Record<string, Predicate>> = {
   generate_retry_config: ({ policy, warnings }) =>
     policy === undefined || warnings.some(({ rule }: Json) => rule === 'layers_multiply'),
   interpret_logs: ({ outages = [] }) => outages.some(({ trigger }: Json) => trigger === 'crash'),
+  plan_partitions: (_, { nodes, replicas, algorithm }) => algorithm === 'kafka' && nodes < replicas,
   plan_transaction: ({ unmet, pattern_condition: condition }) => unmet.length > 0 && condition === undefined,
   resolve_conflict: ({ converges }) => converges === false,
   review_solution: ({ violations }) => violations.length > 0,
@@ -65,12 +66,14 @@ const DECLINES: Readonly<Record<string, (request: Json) => unknown>> = {
     if (product === undefined) return isUnmodeledProduct(system, 'replication');
     return product.simulation === undefined || (PLANNED.includes(scenario) && !(product.id in CALIBRATIONS));
   },
+  plan_recovery: ({ system }) => system === 'foodb',
   solve_problem: ({ system }) => system === 'snowflake',
 };
 
 /** These fields hold prose, sources or the request. `distributed_solution` requires the last four, which state the refusal. */
 const NOT_COMPUTED = new Set([
   ...['summary', 'verdict', 'basis', 'assumptions', 'next_steps', 'next_calls', 'premises', 'reproduce'],
+  ...['scenario', 'deployment', 'preconditions', 'never', 'data_loss', 'outline', 'references', 'evidence'],
   ...['node_count', 'formula', 'protocol', 'correctness_proof', 'failure_scenarios', 'performance_characteristics'],
 ]);
 

@@ -2,6 +2,7 @@
 
 import { datacenterFactors } from '../../src/catalog/products/cassandra/replication.ts';
 import { findProduct, resolveProduct } from '../../src/catalog/products/catalog.ts';
+import { volatileSettings } from '../../src/catalog/products/decisive-settings.ts';
 import { findRole, roleNames } from '../../src/catalog/products/roles.ts';
 import { isModeled, omitSettings, podCountNames, translateSettings } from '../../src/catalog/products/settings.ts';
 import { moveVersionToName } from '../../src/catalog/products/settings-version.ts';
@@ -10,7 +11,7 @@ import { isMisspelling } from '../../src/kernel/closest-name.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { listNames, listSettings } from '../audit-cluster/wording.ts';
+import { listNames, listSettings, unusedSettings } from '../audit-cluster/wording.ts';
 import { decidingSettings } from './deciding-settings.ts';
 import { flagOtherMemberCount, useMemberList } from './member-list.ts';
 import { flagRemovedComponent, requireRelease, requireSize } from './missing-facts.ts';
@@ -230,8 +231,17 @@ function noteVoterCleanup(request: QuorumRequest): Adjusted {
 }
 
 function omitUnusedSettings(request: QuorumRequest): Adjusted {
-  const omitted = omitUnused(request, unmodeledSettings(request, topicsOf(request)).unused);
-  return omitted && { ...omitted, change: { ...omitted.change, hasUnusedSettings: true } };
+  const { unused } = unmodeledSettings(request, topicsOf(request));
+  const omitted = omitUnused(request, unused);
+  if (omitted === undefined) return undefined;
+  const change = { ...omitted.change, hasUnusedSettings: true } as const;
+  const volatile = volatileSettings(productOf(request)?.id ?? '', request.settings ?? {});
+  if (volatile.length === 0) return { ...omitted, change };
+  return {
+    change: { ...change, isVolatile: true },
+    conditions: [`With ${listSettings(volatile)}, a restart can lose data, so there is no restart plan.`],
+    ignored: unusedSettings(unused.filter((name) => !volatile.includes(name))),
+  };
 }
 
 /** `ceph` means the monitors, unless the request describes a pool. */

@@ -405,6 +405,8 @@ interface SettingsOrigin {
   readonly isReleaseKnown?: boolean;
   /** True if an input rule has dropped settings that the model does not read. */
   readonly hasUnusedSettings?: true;
+  /** True if such a setting keeps the data from outlasting a restart. */
+  readonly isVolatile?: true;
   /** The omitted settings for which an input rule has withheld the verdict. */
   readonly decidingSettings?: readonly string[] | undefined;
 }

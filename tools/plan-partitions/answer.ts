@@ -1,24 +1,30 @@
 /** Assembles the answer of `plan_partitions`, whose request may ask several questions at once. */
-import { type Additions, type Answer, mergeAdditions, present } from '../../src/kernel/answer.ts';
+import { type Additions, mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { type Text, text } from '../../src/kernel/text.ts';
+import { type WithOptionalVerdict, withShortfall } from '../../src/kernel/verdict.ts';
 import type { PartitionReport } from './schema.ts';
 
 export interface Findings extends Additions {
+  /** The reasons why the plan cannot work. */
+  readonly failures?: readonly (Text | undefined)[];
   /** One sentence for each question of the request, the most important first. */
   readonly results?: readonly (Text | undefined)[];
 }
 
-/** The first result is the outcome. The other results decide an action too, so they stay in the summary. */
-export function answerOf(...findings: readonly (Findings | undefined)[]): Answer {
-  const results = findings.flatMap((each) => present(each?.results));
+const COVERAGE = { basis: 'proof', exercised: { plans: 1 } } as const;
+
+/** The first failure or result is the outcome. The other results decide an action too, so they stay in the summary. */
+export function answerOf(...findings: readonly (Findings | undefined)[]): WithOptionalVerdict<object> {
+  const failures = findings.flatMap((each) => present(each?.failures));
+  const results = [...failures, ...findings.flatMap((each) => present(each?.results))];
   const additions = mergeAdditions({ conditions: results.slice(1) }, ...findings);
   const [outcome = 'The fields describe the placement.'] = present([
     ...results,
     ...present(additions.facts),
     ...present(additions.conditions),
   ]);
-  return { ...additions, outcome };
+  return withShortfall({ ...additions, outcome }, failures.length > 0 ? 'violated' : undefined, COVERAGE);
 }
 
 /** The first result of a placement names its algorithm, as a lookup does. */

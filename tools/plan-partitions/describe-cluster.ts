@@ -106,7 +106,6 @@ function describeRingVariation({ algorithm, placement: { ring, nodes } }: Cluste
 }
 
 export function describeAssignment(partitions: number, nodes: number, replicas: number): string {
-  if (replicas > nodes) return `${plural(nodes, 'node')} cannot hold ${replicas} replicas of a partition.`;
   const total = partitions * replicas;
   const fewest = Math.floor(total / nodes);
   const owned = total % nodes === 0 ? fewest : `${fewest} or ${fewest + 1}`;

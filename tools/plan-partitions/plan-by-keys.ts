@@ -41,9 +41,10 @@ export function planByKeys(
   const peak = `peak load over ${plural(targets.length, targets === nodes ? 'node' : 'partition')} is ${rounded(peakToMean)} times the fair share of ${workload.requests === undefined ? '' : 'the sampled '}requests`;
   const managed = isByRange ? undefined : load.system;
   return {
-    answer: answerOf(
+    ...answerOf(
       {
-        results: [describeKeyLimit(load), `${plan.description}. With this plan, ${peak}.`],
+        failures: [describeKeyLimit(load)],
+        results: [`${plan.description}. With this plan, ${peak}.`],
         conditions: [
           managed &&
             `${managed.title} assigns partitions by itself, so this plan only shows which tenants need several keys.`,
@@ -87,7 +88,7 @@ export function planByKeys(
 function countRanges(load: RequestLoad): PartitionReport {
   const needed = partitionsNeeded(load);
   return {
-    answer: answerOf({
+    ...answerOf({
       results: [needed?.text, 'Split points and the balance require a key sample.'],
       conditions: [needed && load.requestsNote, SEQUENTIAL_CAVEAT],
       details: ['Data and requests are spread evenly over the ranges.'],

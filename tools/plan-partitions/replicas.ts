@@ -1,3 +1,4 @@
+import type { PartitionRequest } from './schema.ts';
 /** Analyzes replica placement and the effect of losing a zone. */
 
 import type { Placement, PlacementNode } from '../../src/engines/partitioning/placement.ts';
@@ -79,10 +80,7 @@ export function describeConstrainedMovement(
   replicas: number,
   isRackAware: boolean,
 ): string[] | undefined {
-  if (replicas > after.length)
-    return [
-      `After the change, ${plural(after.length, 'node')} cannot hold ${replicas} replicas: lower the replication factor first.`,
-    ];
+  if (replicas > after.length) return [];
   const zones = [...new Set(after.flatMap(({ zone }) => zone ?? []))];
   if (replicas === 1 || zones.length < 2) return undefined;
   if (!isRackAware || zones.length !== replicas || after.some(({ zone }) => zone === undefined))
@@ -92,4 +90,13 @@ export function describeConstrainedMovement(
     `With NetworkTopologyStrategy and zones as racks, each rack holds one full copy, so data moves only within a rack.`,
     `After the change, the average node holds this share of the data: ${shares.join(', ')}.`,
   ];
+}
+
+/** `nodes` is the count after the change, if there is one. */
+export function describeShortage(nodes: number, { replicas, change }: PartitionRequest): string | undefined {
+  if (nodes === 0 || nodes >= replicas) return undefined;
+  const shortage = `${plural(nodes, 'node')} cannot hold ${replicas} replicas`;
+  return change === undefined
+    ? `${shortage}: add nodes, or lower the replication factor.`
+    : `After the change, ${shortage}: lower the replication factor first.`;
 }

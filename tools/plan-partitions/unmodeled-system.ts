@@ -3,8 +3,10 @@
 import { evenMovement } from '../../src/engines/partitioning/movement.ts';
 import type { PlacementNode } from '../../src/engines/partitioning/placement.ts';
 import { greatestCommonDivisor } from '../../src/engines/quorum/strategies/rational.ts';
+import { present } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { declined } from '../../src/kernel/verdict.ts';
 import { answerOf } from './answer.ts';
 import { describeAssignment, describeEmptyTargets } from './describe-cluster.ts';
 import { percent, rounded } from './format.ts';
@@ -12,7 +14,7 @@ import { describeKeyLimit, findHotKeys } from './hot-keys.ts';
 import { nodesAfter, reportMovement } from './movement.ts';
 import { describeAssumedDistribution, describeRandomTokens } from './product-notes.ts';
 import { SEQUENTIAL_CAVEAT } from './ranges.ts';
-import { describeConstrainedMovement } from './replicas.ts';
+import { describeConstrainedMovement, describeShortage } from './replicas.ts';
 import { limitEvidence, partitionsNeeded, type RequestLoad } from './request-load.ts';
 import { ALGORITHM_DEFAULT, type PartitionReport, type PartitionRequest } from './schema.ts';
 import { requestPartitions } from './settings.ts';
@@ -45,12 +47,11 @@ export function reportUnplaced(
   const modulo = remappedNodeShare(nodes, after);
   const isBound = movement !== undefined && system === undefined && !isModulo && constraint === undefined;
   const results = [
-    describeKeyLimit(load),
     describeLimits(load),
     isModulo && modulo !== undefined && `Hash modulo the node count remaps ${modulo} of the keys.`,
     ...(constraint ?? movement?.results ?? []),
     ...describeRepartitioning(name, requestPartitions(request), change?.partitions, load),
-    partitions !== undefined && after.length > 0 && describeAssignment(partitions, after.length, replicas),
+    partitions !== undefined && after.length >= replicas && describeAssignment(partitions, after.length, replicas),
     partitions !== undefined &&
       dataGb !== undefined &&
       `With ${plural(partitions, 'partition')}, the average one holds ${rounded(dataGb / partitions)} GB.`,
@@ -81,8 +82,10 @@ export function reportUnplaced(
     (hot?.rows[0] !== undefined || loadMax !== Infinity) && describeAssumedDistribution(request),
   ].filter((sentence) => sentence !== false);
   const needsInput = change === undefined && hot === undefined && loadMax === Infinity;
+  const failures = present([describeKeyLimit(load), describeShortage(after.length, request)]);
+  const conclusion = answerOf({ failures, results, conditions, nextSteps: needsInput ? [MORE_INPUT] : hot?.advice });
   return {
-    answer: answerOf({ results, conditions, nextSteps: needsInput ? [MORE_INPUT] : hot?.advice }),
+    ...(failures.length + present(results).length === 0 ? declined(conclusion.answer) : conclusion),
     ...(movement && !isModulo && constraint === undefined && { movement: movement.report }),
     ...(hot !== undefined && hot.rows.length > 0 && { hot_keys: [...hot.rows] }),
     lookups: [],

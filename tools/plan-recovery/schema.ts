@@ -6,6 +6,7 @@ import type { Answered } from '../../src/kernel/verdict.ts';
 import {
   premisesField,
   responseFormatField,
+  shortfallFields,
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
@@ -81,6 +82,7 @@ const stepSchema = z.object({
 
 export const recoveryReportSchema = z.object({
   summary: summaryField,
+  ...shortfallFields(),
   scenario: z.string().describe('The resolved scenario; "other" if no runbook was selected.'),
   deployment: z.string().describe('Deployment that the commands are for, e.g. "systemd".'),
   preconditions: z.array(z.string()).describe('Conditions that must hold before the first step.'),
@@ -97,4 +99,4 @@ export const recoveryReportSchema = z.object({
 
 export type RecoveryRequest = z.output<typeof recoveryRequestSchema>;
 export type RecoveryReport = Omit<z.input<typeof recoveryReportSchema>, 'reproduce'>;
-export type AnsweredRecoveryReport = Answered<RecoveryReport>;
+export type AnsweredRecoveryReport = Answered<Omit<RecoveryReport, 'verdict' | 'basis' | 'exercised'>>;

@@ -1,5 +1,6 @@
 import { productIds } from '../../src/catalog/products/catalog.ts';
 import { ALL_SCENARIOS } from '../../src/engines/recovery/scenarios.ts';
+import { declined } from '../../src/kernel/verdict.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefRecovery } from './brief-recovery.ts';
 import { handlePlanRecovery } from './handler.ts';
@@ -59,7 +60,10 @@ export const planRecovery = defineTool({
     { title: 'A misspelled system', input: { system: 'ectd', scenario: 'quorum-lost' }, fails: 'input/invalid' },
   ],
   inputRules: RECOVERY_INPUT_RULES,
-  run: (request) => handlePlanRecovery(request),
+  run: (request) => {
+    const report = handlePlanRecovery(request);
+    return report.steps.length === 0 ? { ...report, ...declined(report.answer) } : report;
+  },
   briefKeeps: [
     'deployment',
     'preconditions',

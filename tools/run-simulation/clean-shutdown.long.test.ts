@@ -99,7 +99,14 @@ test('an unreadable schedule is an error', async () => {
 });
 
 const DURABLE_KAFKA = { acks: 'all', 'replication.factor': 3, 'min.insync.replicas': 2 };
-const NO_VOLUME = [{ 'persistence.enabled': false }, { 'volumes.data.emptyDir': {} }, { tmpfs: '/data' }];
+const NO_VOLUME = [
+  { 'persistence.enabled': false },
+  { 'volumes.data.emptyDir': {} },
+  { tmpfs: '/data' },
+  { volume: 'emptyDir' },
+  { 'data.kind': 'tmpfs' },
+  { disablePersistence: true },
+];
 
 /** The settings with which a clean restart loses data, besides a missing volume. The first name decides. */
 const VOLATILE: Readonly<Record<string, readonly object[]>> = {
@@ -154,3 +161,18 @@ test.each([[{ 'persistence.enabled': true }], [{ 'storage.type': 'persistent-cla
     expect((await resultOf({ ...RESTART, system: 'kafka', settings })).verdict).toBe('holds');
   },
 );
+
+test.each([
+  ['redis-sentinel', { save: '', appendonly: 'no' }, false],
+  ['redis-sentinel', { command: 'redis-server --save ""' }, false],
+  ['redis-cluster', { 'shutdown-on-sigterm': 'nosave' }, false],
+  ['patroni', { volume: 'emptyDir' }, false],
+  ['etcd', { 'persistence.enabled': false }, false],
+  ['redis-sentinel', { save: '', appendonly: 'yes' }, true],
+  ['redis-cluster', { save: '60 1' }, true],
+  ['etcd', { 'persistence.enabled': true }, true],
+])('analyze_quorum plans a restart of %s with %j only if it keeps the data', async (system, settings, isPlanned) => {
+  const input = { system, node_count: system === 'redis-cluster' ? 6 : 3, settings };
+  const { restart, summary } = await toolCaller('analyze_quorum').resultOf(input);
+  expect([restart !== undefined, !String(summary).includes('a restart can lose data')]).toEqual([isPlanned, isPlanned]);
+});

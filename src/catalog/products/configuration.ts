@@ -21,6 +21,8 @@ export interface Configuration {
   readonly expand?: (name: string, value: string) => SettingValues | undefined;
   /** Directives that a file may repeat, each time adding to a list. As a flag without a value, one is empty. */
   readonly lists?: readonly string[];
+  /** The names of the product's own settings that together keep a clean shutdown from saving the data. */
+  readonly unsaved?: (given: (name: string) => string | undefined) => readonly string[];
   readonly memberList?: MemberList;
 }
 

@@ -27,6 +27,17 @@ const SPECIAL_MEMBER_NAMES = SPECIAL_MEMBERS.split(' ').flatMap((member) =>
   ),
 );
 
+/** Data that is kept only in memory, or on a volume that goes with its container, does not outlast a clean shutdown. */
+const VOLATILE = {
+  'persistence *persistence.enabled *persistentVolume.enabled *dataStorage.enabled persistent':
+    /^(?!(?:false|off|no|none|disabled|0)$)/i,
+  'storage *storage.type *storage.medium volume volume.type disk': /^(?!(?:memory|ram)$)/i,
+  '*emptyDir* *tmpfs ephemeral in_memory *inMemory.engineConfig* unlogged* *disable*persist* *persist*disabled no_persist*':
+    OFF,
+};
+/** These values name such storage under any name. */
+const VOLATILE_VALUE = /^(?:ephemeral|in.?memory|tmpfs|ramfs|ramdisk|emptyDir)$/i;
+
 /** Callers also describe a deployment with names that are in no reference. */
 const INFORMAL: Configuration['decisive'] = {
   availability: {
@@ -37,14 +48,7 @@ const INFORMAL: Configuration['decisive'] = {
     'votes weight': /^1$/,
     'voters weights': UNSET,
   },
-  durability: {
-    fsync: ON,
-    // Data that is kept only in memory, or on a volume that goes with its container, does not outlast a clean shutdown.
-    'persistence *persistence.enabled *persistentVolume.enabled *dataStorage.enabled':
-      /^(?!(?:false|off|no|none|disabled|0)$)/i,
-    'storage *storage.type *storage.medium *volumes.#.type': /^(?!(?:ephemeral|memory|in.?memory|tmpfs|emptyDir)$)/i,
-    '*emptyDir* *tmpfs ephemeral in_memory *inMemory.engineConfig* unlogged*': OFF,
-  },
+  durability: { fsync: ON, ...VOLATILE },
   timing: { 'election_timeout* session_timeout failover_timeout*': UNSET },
   reads: {
     'cache cached client*cach* read*cache sticky* pin_* causal* read_from* read_your_writes*': OFF,
@@ -53,6 +57,22 @@ const INFORMAL: Configuration['decisive'] = {
 };
 
 const INFORMAL_RULES = rulesOf(INFORMAL);
+const VOLATILE_RULES = rulesOf({ durability: VOLATILE });
+
+/** The settings with which a node can return from a clean restart without its data. */
+export function volatileSettings(productId: string, settings: SettingValues): string[] {
+  const sections = settingSections(productId);
+  const nameOf = (known: string): string | undefined =>
+    Object.keys(settings).find((name) => findName(name, [known], sections) !== undefined);
+  const given = (known: string): string | undefined => settings[nameOf(known) ?? '']?.toString();
+  const unsaved = productById(productId).configuration?.unsaved?.(given) ?? [];
+  const volatile = Object.entries(settings).filter(
+    ([name, value]) =>
+      VOLATILE_VALUE.test(String(value)) ||
+      VOLATILE_RULES.some(({ pattern, neutral }) => pattern.test(nameKey(name)) && !neutral.test(String(value))),
+  );
+  return [...unsaved.flatMap((known) => nameOf(known) ?? []), ...volatile.map(([name]) => name)];
+}
 
 export function outageTopics(includesWriteLoss: boolean): Topic[] {
   return includesWriteLoss ? ['availability', 'roles', 'durability'] : ['availability', 'roles'];
@@ -82,6 +102,7 @@ export function decisiveSettings(
     // An empty section still selects this kind of volume.
     if (value === '' && !/emptyDir$/i.test(name)) return [];
     if (list?.hasRoles && topics.includes('roles') && list.names.includes(name)) return [{ name, topic: 'roles' }];
+    if (topics.includes('durability') && VOLATILE_VALUE.test(String(value))) return [{ name, topic: 'durability' }];
     const spelling = spellingOf(name, sections);
     const matches = (pattern: RegExp): boolean => spelling.suffixes.some((suffix) => pattern.test(suffix));
     if (unrelated.some(matches)) return [];

@@ -66,9 +66,10 @@ export const basisFields = {
 };
 
 /** The verdict of a tool that designs or generates something, and so has none if it succeeds. */
-export function shortfallFields(violatedIf: string) {
+export function shortfallFields(violatedIf?: string) {
+  const violated = violatedIf === undefined ? '' : `violated: ${violatedIf}; `;
   return {
-    verdict: verdictSchema.optional().describe(`violated: ${violatedIf}; unknown: undecided; otherwise absent.`),
+    verdict: verdictSchema.optional().describe(`${violated}unknown: undecided; otherwise absent.`),
     basis: basisFields.basis.optional(),
     exercised: basisFields.exercised.optional(),
   };

@@ -1,5 +1,5 @@
 import { type Configuration, OFF, ON } from '../configuration.ts';
-import { expandShutdownDirective, SNAPSHOT_SWITCHES } from '../redis/shutdown.ts';
+import { expandShutdownDirective, SNAPSHOT_SWITCHES, unsaved } from '../redis/shutdown.ts';
 
 export const configuration: Configuration = {
   source: 'https://github.com/redis/redis/blob/7.0/redis.conf',
@@ -15,4 +15,5 @@ export const configuration: Configuration = {
   },
   expand: expandShutdownDirective,
   lists: ['save'],
+  unsaved,
 };

@@ -1,6 +1,6 @@
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
 import { type Configuration, OFF, ON, POSITIVE, UNSET } from '../configuration.ts';
-import { expandShutdownDirective, SNAPSHOT_SWITCHES } from '../redis/shutdown.ts';
+import { expandShutdownDirective, SNAPSHOT_SWITCHES, unsaved } from '../redis/shutdown.ts';
 
 export const configuration: Configuration = {
   source: 'https://github.com/redis/redis/blob/7.0/sentinel.conf',
@@ -17,6 +17,7 @@ export const configuration: Configuration = {
   },
   expand: (name, value) => expandShutdownDirective(name, value) ?? expandDirectives(name, value),
   lists: ['save'],
+  unsaved,
 };
 
 const DIRECTIVE =

@@ -1,7 +1,7 @@
 /** What a Redis or Valkey server does on SIGTERM, after `prepareForShutdown` and `finishShutdown` in server.c. */
 import { flag, integer, type Setting, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
-import { type Configuration, OFF } from '../configuration.ts';
+import { type Configuration, OFF, ON } from '../configuration.ts';
 import { isBefore } from '../releases.ts';
 
 const OMITTED = 'default';
@@ -59,6 +59,12 @@ export function shutdownMechanisms(values: SettingValues, release: string | unde
     ...(waitS !== WAIT_S && { shutdown_wait_ms: 1000 * waitS }),
   };
 }
+
+export const unsaved: NonNullable<Configuration['unsaved']> = (given) => {
+  const flags = given(ON_SIGTERM.name)?.toLowerCase().split(' ') ?? [];
+  const isOff = flags.includes('nosave') || (!flags.includes('save') && NO_SCHEDULE.test(given('save') ?? OMITTED));
+  return isOff && !ON.test(given('appendonly') ?? '') ? ['save', ON_SIGTERM.name, 'appendonly'] : [];
+};
 
 /** For a product whose shutdown is not simulated. `simulated` has `shutdown_snapshot` only if no file keeps the data. */
 export function unsavedShutdown(simulated: SettingValues): string | undefined {
