@@ -13,6 +13,7 @@ import {
   OPENING_QUOTE,
   QUOTE,
   quotedValue,
+  typedValues,
   type Value,
 } from './values.ts';
 import { xmlValues } from './xml-values.ts';
@@ -23,7 +24,7 @@ const PAIR_NAME = `(?:name|key|header|field)${Q} ?[=:] ?${Q}`;
 /** Jaeger and others put a short member, such as the type, between a name and its value. */
 const PAIR_GAP = String.raw`${Q}(?:[,\s]|\\+n){1,40}(?:${QUOTE}\w{1,20}${QUOTE}: ?${Q}\w{1,20}${Q}, ?){0,2}?${Q}`;
 /** The end of the decoration around a name: `user[password]`, `cs(Cookie)`, `%{Cookie}i`. A sentence may have `(password):`. */
-const DECORATION = String.raw`(?:\]|%5D|(?:\)|\}[io]?)(?=${QUOTE} ?:|=))${Q}`;
+const DECORATION = String.raw`(?:\]|%5D|>>|(?:\)|\}[io]?)(?=${QUOTE} ?:|=))${Q}`;
 /** The directives of Redis and Sentinel whose argument is a password. */
 const DIRECTIVES = 'requirepass|masterauth|primaryauth|sentinel-pass|tls-[a-z-]{1,20}-pass';
 const FLAG_OR_DIRECTIVE = new RegExp(`^(?:--|(?:${DIRECTIVES})$)`);
@@ -36,6 +37,10 @@ const SEPARATORS = [
   String.raw`(?<='[\w.-]{1,80})\\*',[ \t]?b?(?=\\*'[^']*'(?!:)|[[{])|(?<="[\w.-]{1,80})\\*",[ \t]?(?=\\*"(?:[^"\\]|\\+[^"\\])*\\*"(?!:)|[[{\d])`,
   // Quoted words, as MONITOR prints them: `"X" "v"`.
   String.raw`(?<="[\w.:-]{1,80})\\*" (?=\\*")`,
+  // A keyword of EDN, or a block of HOCON or protobuf text: `:X "v"`, `X { a: "v" }`.
+  String.raw`(?<=[\s{[]:[\w./-]{1,80}) {1,30}(?=\\*"|#?[\w.]{0,60}[[{(])| (?=\{\s{0,30}[\w.-]{1,80} ?[:={])`,
+  // A tuple of Erlang or Elixir: `{X, <<"v">>}`.
+  String.raw`(?<=\{(?::|<<\\*")?\w{1,80})(?:\\*">>)?, ?(?=<<|\\*"|[#%]?[[{])`,
   // The name of an XML element. Only this separator is empty.
   String.raw`(?<=<[\w:.-]{1,80})(?=[ >])`,
   // A flag, a directive of Redis, or a name with an underscore, which is no word of a sentence.
@@ -114,7 +119,7 @@ function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
     const from = index + whole.length;
     const keyQuote = /\\*["'](?=\}?\s*[:,]\s*$)/.exec(separator)?.[0] ?? '';
     const element = isElement ? xmlValues(text, from, word !== undefined) : undefined;
-    const nested = element ?? (index < scannedUntil ? undefined : nestedValues(text, from, keyQuote));
+    const nested = element ?? (index < scannedUntil ? undefined : membersAt(text, from, keyQuote));
     scannedUntil = nested?.until ?? scannedUntil;
     for (const value of nested?.scalars ?? scalarAfter(label, text, from, keyQuote)) {
       const content = text.slice(value.from, value.until);
@@ -125,6 +130,13 @@ function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
       yield value;
     }
   }
+}
+
+function membersAt(text: string, from: number, keyQuote: string): Nested | undefined {
+  const typed = typedValues(text, from, keyQuote);
+  // A single word with brackets may be a password, so it is masked as a whole.
+  const isWord = typed !== undefined && keyQuote === '' && typed.until <= from + matchAt(BARE_VALUE, text, from).length;
+  return (isWord ? undefined : typed) ?? nestedValues(text, from, keyQuote);
 }
 
 /** Outside the environment, a key is usually that of a row or a cache. */
@@ -157,7 +169,7 @@ function isSecret(label: Label, { isQuoted, key }: Value, value: string, isStric
       (isAmbiguous && (/^auth$/i.test(word) || value.length < 6 || NUMBER.test(value)));
     return !isName || looksRandom(value);
   }
-  if (/^\s+$/.test(separator) && !FLAG_OR_DIRECTIVE.test(name))
+  if (/^\s+$/.test(separator) && !isQuoted && !FLAG_OR_DIRECTIVE.test(name))
     return name.startsWith('-') ? !isWord : looksRandom(value);
   // A word continues a sentence, and a number is a fencing token or a position on a ring.
   return isQuoted || !isAmbiguous || !(/^-?\d+$/.test(value) || (isWord && !separator.includes('=')));

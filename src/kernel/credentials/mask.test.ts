@@ -38,6 +38,10 @@ test.each([
     '?q=%7B%22password%22%3A%22a%22%2C%22n%22%3A1%7D&page=2',
     '?q=%7B%22password%22%3A%22***%22%2C%22n%22%3A1%7D&page=2',
   ],
+  ['{:secrets {:db "a"} :port 1}', '{:secrets {:db "***"} :port 1}'],
+  ['[{password, <<"a">>}, {port, 1}]', '[{password, <<"***">>}, {port, 1}]'],
+  ['credentials=#<C db="a"> port=1', 'credentials=#<C db="***"> port=1'],
+  ["credentials: Map(1) { 'db' => 'a' }, port: 1", "credentials: *** { 'db' => '***' }, port: 1"],
   ['{"secretConfig":{"password":{"new":"a"}}}', '{"secretConfig":{"password":{"new":"***"}}}'],
 ])('masks %s', (line, expected) => {
   expect(maskCredentials(line)).toBe(expected);
@@ -143,6 +147,10 @@ test.each([
   'invalid password value: too short',
   'update users set password = $1 where token = ?',
   'AUTH failed',
+  'invalid token: expired {"ip":"10.0.0.1"}',
+  'invalid token: expired (retry in 5s) [main]',
+  'GET /a?session_idle_timeout=30',
+  'the commands `AUTH`, `HELLO` and `QUIT` need no login',
   'INFO AUTH LoginService started',
   'AUTH failed for user1 from 10.0.0.1:5000, and AUTH took 12ms',
   'ERR AUTH <password> called without any password configured for the default user',

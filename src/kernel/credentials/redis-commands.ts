@@ -17,9 +17,11 @@ import {
 
 const KEYWORD =
   /(?:(?<![\w./-])|(?<=\\n))(?:auth2?|setuser|requirepass|masterauth|primaryauth|(?:auth|sentinel|tls-[a-z-]{1,20})-pass)(?![\w./-])/gi;
+/** Redis 5 quotes the arguments in its errors with backticks. */
+const ARGUMENT_QUOTE = `(?:${QUOTE}|\`)`;
 /** The text between two arguments. The group is the opening quote of the second. Redis's errors and spans label it. */
 const GAP = new RegExp(
-  String.raw`(?:${QUOTE}(?:, ?${QUOTE}db\.query\.parameter\.\d${QUOTE}: ?|, ?|[ \t]|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:)b?|[ \t]+)(${QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
+  String.raw`(?:${ARGUMENT_QUOTE}(?:, ?${QUOTE}db\.query\.parameter\.\d${QUOTE}: ?|, ?|[ \t]|, with args beginning with: |\},\{${QUOTE}stringValue${QUOTE}:)b?|[ \t]+(?=${QUOTE}))(${ARGUMENT_QUOTE})|[ \t]+|\\+r\\+n\$\d+\\+r\\+n`,
   'y',
 );
 /** A client prints a command as an object, with a member for its name and a member for the list of its arguments. */

@@ -4,7 +4,7 @@ import { looksRandom } from './tokens.ts';
 import { NO_SECRET, QUOTE } from './values.ts';
 
 const SECRET_NAMES =
-  'key|sid|sess|(?:[a-z]{1,20}[_.-]?)?sess(?:ion)?[_-]?id|(?:[a-z]{1,20}_)?session|hmac|otp|saml(?:response|art)|(?:client_)?assertion|code_verifier|hdn(?:ts|ea|tl)';
+  'key|sid|sess|[a-z0-9_.-]{0,40}sess(?:ion)?[_-]?id(?!le)[a-z0-9_.-]{0,40}|(?:[a-z_]{0,30}_)?session|hmac|otp|saml(?:response|art)|(?:client_)?assertion|code_verifier|hdn(?:ts|ea|tl)';
 /** These also name a country code or a support ticket, so the value must look random. */
 const POSSIBLE_NAMES = 'code|ticket|appid|hash';
 /** A query may be escaped for HTML, JSON or another URL. OpenTelemetry's `url.query` has no question mark. */

@@ -24,13 +24,21 @@ export const NO_SECRET =
   /^(?:|yes|no|true|false|null|nil|none|undefined|[[(]?(?:filtered|redacted|hidden)[\])]?|\*+(?:\?\w+=.*)?|\?|%s|\$(?:\d{1,2}|\?|\{[^}]*\}?|\(.*)|<[a-z_ -]+>?)$/i;
 
 const REST_OF_STRING = /(?:[^"\\\n]|\\.|"(?![,:}\]]))*/y;
-/** A bracket, with the type that Go, Java, Python or Rust prints before it. */
+/** A bracket, with a type or a sigil that is unlikely to be part of a password. */
 const OPENING =
-  /(?:\[\]\w+|map(?:\[\w+\][\w[\]]+(?=\{))?)?[[{]|Some\(|(?:&?[A-Z][\w.]{0,60} ?)?[({](?= ?(?:\w+[=:]|[[{]|b?\\*["']))/y;
+  /(?:\[\]\w+|map(?:\[\w+\][\w[\]]+(?=\{))?|[%#&@](?=\{))?[[{]|<<(?=\\*"|\d)|#?<[\w:.]{1,80} (?=[^<>\n]{0,80}[=:])|Some\(|(?:&?[A-Z][\w.]{0,60} ?)?[({](?= ?(?:\w+[=:]|[[{]|b?\\*["']))/y;
+/** A name, a size or a type argument: the parts of `main.Creds`, `Map(1)` and `[Object: null prototype]`. */
+const TYPE_PART = String.raw`[\w.$:@#*/+-]|\\+(?=[A-Z])|\[[\w .:*]{0,60}\]|<[\w .,:]{1,60}>| ?\([\w\\]{1,60}\)| Object| \{\}`;
+/** Any short text that may be a type. A lowercase word before a space and a bracket is part of a sentence. */
+const TYPE = new RegExp(
+  String.raw`(?!\$|\d)[&%]?(?:${TYPE_PART}){1,100}(?:(?=[[{(])|(?<=[)\]>]) (?=[[{])|(?<=\)) (?=${QUOTE})|(?<=[A-Z]\w{0,60}) (?=\{|\( ?\[))`,
+  'y',
+);
 const FILLER = /(?:[ \t\r,;]|\\+[nrt]|b(?=\\*["']))*/y;
-const BARE_KEY = /(?::?[\w.$@-]{1,80}) ?(?:=>|:|=(?![=\s,\]})]))/y;
+const BARE_KEY = /:?[\w.$@-]{1,80}(?: ?(?:=>|:|=(?![=\s,\]})]))| (?:=|->)(?= ))|:[\w./-]{1,80}(?= [^\s:])/y;
 const AFTER_KEY = /\s?(?:=>|:)/y;
-const BARE_SCALAR = /(?:[^\s,"'\\[\]{})]|\\+(?![\\"'nrt]))+/y;
+const BARE_SCALAR = /(?:[^\s,"'\\[\]{}()]|\\+(?![\\"'nrt]))+/y;
+const REST_OF_WORD = /(?:[^\s,"'\\[\]{})]|\\+(?![\\"'nrt]))+/y;
 const JSON_NUMBER = /^-?\d[\d.e+-]*$/i;
 
 /** The values must be in order. One that overlaps an earlier one is skipped. */
@@ -67,23 +75,35 @@ export interface Nested {
 
 /** Returns undefined unless a list or an object starts at `from`. `keyQuote` is the quote around the name before it. */
 export function nestedValues(text: string, from: number, keyQuote: string): Nested | undefined {
-  if (matchAt(OPENING, text, from) === '') return undefined;
+  return matchAt(OPENING, text, from) === '' ? undefined : bracketedValues(text, from, keyQuote);
+}
+
+/** Reads a value that follows a type. The type counts as a scalar, because it may be the start of a password. */
+export function typedValues(text: string, from: number, keyQuote: string): Nested | undefined {
+  const type = matchAt(TYPE, text, from);
+  if (type === '' || matchAt(OPENING, text, from).length > type.length) return undefined;
+  const { scalars, until } = bracketedValues(text, from + type.length, keyQuote);
+  return { scalars: [{ from, until: from + type.trimEnd().length, isQuoted: false }, ...scalars], until };
+}
+
+function bracketedValues(text: string, from: number, keyQuote: string): Nested {
   const scalars: Value[] = [];
-  const open: { readonly isList: boolean; readonly key: string | undefined }[] = [];
+  const open: { readonly isList: boolean; readonly end: string; readonly key: string | undefined }[] = [];
   let key: string | undefined;
   let at = from;
   do {
     at += matchAt(FILLER, text, at).length;
-    const opening = matchAt(OPENING, text, at);
+    const opening = matchAt(OPENING, text, at) || (text[at] === '(' ? '(' : '');
     const parent = open.at(-1);
     // A pretty-printed value continues on indented lines. Any other line is a new record.
     if (text[at] === '\n' && /[ \t\]}]/.test(text[at + 1] ?? '')) at++;
     else if (opening !== '') {
-      open.push({ isList: opening === '[' || opening.startsWith('[]'), key: keyBelow(parent?.key, key) });
+      const end = opening === '<<' ? '>>' : opening.includes('<') ? '>' : '';
+      open.push({ isList: opening === '[' || opening.startsWith('[]'), end, key: keyBelow(parent?.key, key) });
       [at, key] = [at + opening.length, undefined];
-    } else if (/[\]})]/.test(text[at] ?? '')) {
+    } else if (/[\]})]/.test(text[at] ?? '') || (parent?.end && text.startsWith(parent.end, at))) {
       open.pop();
-      [at, key] = [at + 1, undefined];
+      [at, key] = [at + (text[at] === '>' ? (parent?.end.length ?? 1) : 1), undefined];
     } else {
       const token = tokenAt(text, at, keyQuote, key === undefined && parent?.isList === false);
       if (token === undefined) return { scalars, until: at };
@@ -92,7 +112,7 @@ export function nestedValues(text: string, from: number, keyQuote: string): Nest
     }
   } while (open.length > 0);
   // A password may start with brackets, as `{bcrypt}$2a$…` does.
-  const rest = /[\w$]/.test(text[at] ?? '') ? matchAt(BARE_SCALAR, text, at) : '';
+  const rest = /[\w$!@#%^*+~-]/.test(text[at] ?? '') ? matchAt(REST_OF_WORD, text, at) : '';
   if (rest !== '') scalars.push({ from: at, until: at + rest.length, isQuoted: false });
   return { scalars, until: at + rest.length };
 }
@@ -114,7 +134,7 @@ function tokenAt(text: string, at: number, keyQuote: string, mayBeKey: boolean):
   const quote = matchAt(OPENING_QUOTE, text, at);
   if (quote === '') {
     const label = mayBeKey ? matchAt(BARE_KEY, text, at) : '';
-    if (label !== '') return { name: label.replaceAll(/^:|[ :=>]+$/g, ''), next: at + label.length };
+    if (label !== '') return { name: label.replaceAll(/^:|[ :=>-]+$/g, ''), next: at + label.length };
     const scalar = matchAt(BARE_SCALAR, text, at);
     const until = at + scalar.length;
     const value = { from: at, until, isQuoted: false, quote: JSON_NUMBER.test(scalar) ? keyQuote : '' };
