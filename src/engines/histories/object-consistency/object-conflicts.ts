@@ -1,7 +1,7 @@
 /**
  * Finds violations in histories of any length in linear time, for objects other than registers: an impossible result, a
- * set or counter that only grows but shrinks for one process, an element that is taken more often than it was put, and
- * two elements that one process takes in the wrong order.
+ * set or counter that only grows but shrinks for one process, an element that is taken more often than it was put, an
+ * element that is lost before an empty take, and two elements that one process takes in the wrong order.
  */
 import { canonicalJson } from '../../../kernel/canonical-json.ts';
 import { byObject, findImpossibleResult } from '../models/impossible-result.ts';
@@ -101,6 +101,7 @@ function* scanCounter(entries: readonly ActionEntry[], { initial }: Model): Iter
 
 /** A view has only the results of its own process, so two processes may take the same element there. */
 function* scanQueue(entries: readonly ActionEntry[]): Iterable<ObjectConflict> {
+  yield* scanLostElements(entries);
   const known = entries.filter(({ action }) => action.f === 'put' || action.result != null);
   const elementOf = ({ action }: ActionEntry): string => canonicalJson(action.result ?? action.argument);
   for (const ofElement of Map.groupBy(known, elementOf).values()) {
@@ -113,6 +114,32 @@ function* scanQueue(entries: readonly ActionEntry[]): Iterable<ObjectConflict> {
     const headline = 'one process took an element more often than it was put';
     const ordered = [...puts, ...own].sort((a, b) => a.operation.invoked - b.operation.invoked);
     yield { violates: ['read-your-writes', 'monotonic-reads'], headline, entries: ordered };
+  }
+}
+
+/** Finds a process that puts elements that nobody takes, and then finds the container empty. */
+function* scanLostElements(entries: readonly ActionEntry[]): Iterable<ObjectConflict> {
+  // If null is an element, a take that returns it proves nothing.
+  if (entries.some(({ action }) => action.f === 'put' && action.argument === null)) return;
+  const takes = entries.filter(({ action }) => action.f === 'take');
+  const taken = new Set(takes.map(({ action }) => canonicalJson(action.result ?? null)));
+  // Each take with an unknown result may have removed one element.
+  const open = takes.filter(({ action, operation }) => action.result === undefined || operation.completed === Infinity);
+  // In a view, the take of another process may remove any element.
+  const hasOneConsumer = new Set(takes.map(({ operation }) => operation.process)).size === 1;
+  for (const session of sessionsOf(entries)) {
+    const lost: ActionEntry[] = [];
+    for (const entry of session) {
+      const { f, argument, result } = entry.action;
+      if (f === 'put' && lost.length <= open.length && !taken.has(canonicalJson(argument))) lost.push(entry);
+      if (f !== 'take' || result !== null || lost.length <= open.length) continue;
+      yield {
+        violates: [hasOneConsumer ? 'read-your-writes' : 'sequential'],
+        headline: `a process found no element, although ${hasOneConsumer ? 'it is the only consumer and never' : 'nobody'} took one that it had put`,
+        entries: [...lost, ...open, entry].sort((a, b) => a.operation.invoked - b.operation.invoked),
+      };
+      return;
+    }
   }
 }
 

@@ -1,7 +1,7 @@
 /**
  * Finds the parts of a long register history that may violate a model, as small tables for the exact check. A part has
  * only constraints of the whole history, so its violation is one of the whole history. Only reads with at most one
- * candidate write count.
+ * candidate write count, except before a read of the initial value.
  *
  * The scans take linear time: reads of unwritten values, and reads that contradict what their process saw before.
  * `causal-suspect.ts` follows chains through other processes.
@@ -19,7 +19,9 @@ export function suspectTables(table: RegisterTable, budget: Budget): RegisterTab
     const steps = new Set(suspect.filter((step) => step >= 0));
     // An open compare-and-set has read a value only if another step observed it.
     for (const step of steps) steps.add(observers.get(step) ?? step);
-    const part = partOf(table, steps);
+    addPart(partOf(table, steps));
+  };
+  const addPart = (part: RegisterTable): void => {
     const shape = part.steps.map((each) => [each.process, each.register, each.isWrite, each.sources, isOpen(each)]);
     const key = JSON.stringify(shape);
     if (!byShape.has(key)) byShape.set(key, part);
@@ -28,10 +30,39 @@ export function suspectTables(table: RegisterTable, budget: Budget): RegisterTab
   const overwrites = nextOwnWrites(table);
   for (const own of table.processes) {
     for (const suspect of sessionSuspects(table, sources, overwrites, own)) if (budget.spend()) add(suspect);
+    for (const part of returnsToInitial(table, own)) if (budget.spend()) addPart(part);
   }
   const chain = causalSuspect(table, sources, budget);
   if (chain !== undefined) add(chain);
   return [...byShape.values()];
+}
+
+/**
+ * Yields the parts in which `own` reads a value that several steps wrote, and then an initial value that nobody wrote.
+ * Every candidate write gives the same conflict, so the part has only one of them.
+ */
+function* returnsToInitial(table: RegisterTable, own: readonly number[]): Generator<RegisterTable> {
+  const { steps } = table;
+  /** By register: the first such read, and its candidate. */
+  const seen = new Map<number, readonly [read: number, write: number]>();
+  for (const index of own) {
+    const step = steps[index] as RegisterStep;
+    const { process, register, sources = [] } = step;
+    if (isOpen(step)) continue;
+    const earlier = seen.get(register);
+    if (earlier !== undefined && sources.length === 1 && sources[0] === INITIAL) {
+      const [read, write] = earlier;
+      const assumed = new Map([
+        [read, [write]],
+        [write, undefined],
+      ]);
+      yield partOf(table, new Set([write, read, index]), assumed);
+    } else if (earlier === undefined && sources.length > 1 && !sources.includes(INITIAL)) {
+      // A later write of the same process would add a conflict that the other candidates do not have.
+      const write = sources.find((each) => steps[each]?.process !== process || each < index);
+      if (write !== undefined) seen.set(register, [index, write]);
+    }
+  }
 }
 
 function isOpen({ entry }: RegisterStep): boolean {
@@ -61,11 +92,18 @@ function certainReads({ steps }: RegisterTable): {
   return { sources, observers, unwritten };
 }
 
-/** A step whose write is not certain, or not in the part, no longer counts as a read. */
-function partOf(table: RegisterTable, selected: ReadonlySet<number>): RegisterTable {
+/** A step whose write is not certain, or not in the part, no longer counts as a read. `assumed` replaces candidates. */
+function partOf(
+  table: RegisterTable,
+  selected: ReadonlySet<number>,
+  assumed?: ReadonlyMap<number, RegisterStep['sources']>,
+): RegisterTable {
   const sorted = [...selected].sort((a, b) => a - b);
   const indexes = new Map([[INITIAL, INITIAL], ...sorted.map((step, index) => [step, index] as const)]);
-  const whole = sorted.map((step) => table.steps[step] as RegisterStep);
+  const whole = sorted.map((index) => {
+    const step = table.steps[index] as RegisterStep;
+    return assumed?.has(index) ? { ...step, sources: assumed.get(index) } : step;
+  });
   const processes = internAll(whole.map(({ process }) => process));
   const registers = internAll(whole.map(({ register }) => register));
   const steps = whole.map((step, index): RegisterStep => {

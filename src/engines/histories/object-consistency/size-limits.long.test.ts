@@ -10,7 +10,7 @@ import { interpretAll, partitionHistory } from '../linearizability/partition.ts'
 import { type ModelSpec, modelOf } from '../models/catalog.ts';
 import { RANDOM_OBJECTS, randomHistory } from '../testdata/random-histories.ts';
 import { checkObjectConsistency } from './check-object-consistency.ts';
-import { findLinearConflict } from './linear-checks.ts';
+import { conflictIn, findLinearConflict, registerSuspects } from './linear-checks.ts';
 import { ObjectChecker, OPERATIONS_MAX } from './object-checker.ts';
 import { findObjectConflicts } from './object-conflicts.ts';
 import { OBJECT_MODELS, type ObjectModel } from './object-models.ts';
@@ -115,6 +115,42 @@ describe('registers above the size limit', () => {
   });
 });
 
+describe('a return to the initial value after repeated values', () => {
+  it('is reported by the scans only if the exact check confirms it', () => {
+    const rng = createPrng(13);
+    let found = 0;
+    for (let index = 0; index < HISTORIES; index++) {
+      const value = (): Value => (rng.nextInt(8) === 0 ? null : rng.nextInt(4) === 0 ? 2 : 1);
+      const steps = Array.from({ length: 6 }, (_, at): Step => {
+        const process = rng.nextInt(3);
+        const kind = rng.nextInt(6);
+        if (kind < 3) return { process, f: 'read', output: kind === 0 ? null : value() };
+        const outcome = rng.nextInt(6) === 0 ? 'open' : 'ok';
+        const update = kind === 3 ? { f: 'cas', input: [value(), value()] } : { f: 'write', input: value() };
+        return { process: outcome === 'open' ? 10 + at : process, outcome, ...update };
+      });
+      const small = new ObjectChecker(historyOf(steps), REGISTERS);
+      const parts = registerSuspects(interpretAll(historyOf(steps).operations, modelOf(REGISTERS)), modelOf(REGISTERS));
+      for (const model of WEAKER) {
+        if (!parts?.some((part) => conflictIn(part, model) !== undefined)) continue;
+        found += 1;
+        const { verdict } = small.check(model, stepBudget(1e6));
+        if (verdict !== 'violated') expect({ model, steps, verdict }).toBeUndefined();
+      }
+    }
+    expect(found).toBeGreaterThan(HISTORIES / 2);
+  });
+
+  it.each(['monotonic-reads', 'causal', 'sequential'] as const)('violates %s', (model) => {
+    const rounds = Array.from({ length: 1_100 }, (_, at): Step[] => [
+      { process: 0, f: 'write', input: at % 5 },
+      { process: 1, f: 'read', output: at % 5 },
+    ]);
+    const checker = new ObjectChecker(historyOf([...rounds.flat(), { process: 1, f: 'read' }]), REGISTERS);
+    expect(checker.check(model, stepBudget(1e7)).verdict).toBe('violated');
+  });
+});
+
 describe('other objects', () => {
   it('the search confirms each conflict of the linear scan', () => {
     const rng = createPrng(5);
@@ -138,7 +174,7 @@ describe('other objects', () => {
     expect(
       [...headlines].filter((each) => !each.endsWith('out of order')),
       'every other kind',
-    ).toHaveLength(7);
+    ).toHaveLength(9);
   });
 
   const step = (f: string, input: Value, output: Value = null, process = 0): Step => ({ process, f, input, output });
@@ -191,6 +227,13 @@ describe('other objects', () => {
     ['stack', 'sequential', [step('push', 1), step('push', 2), step('pop', null, 1), step('pop', null, 2)]],
     ['unordered-queue', 'pram', [step('enqueue', 1), step('dequeue', null, 1), step('dequeue', null, 1)]],
     ['stack', 'sequential', [step('push', 1), step('pop', null, 1), step('pop', null, 1, 1)]],
+    ['fifo-queue', 'sequential', [step('enqueue', 1), step('dequeue', null), step('dequeue', null, null, 1)]],
+    ['unordered-queue', 'read-your-writes', [step('enqueue', 1), step('dequeue', null)]],
+    [
+      'stack',
+      'sequential',
+      [step('push', 1), step('push', 2), { process: 1, f: 'pop', outcome: 'open' }, step('pop', null)],
+    ],
     ['kv', 'sequential', [step('append', 1), step('get', null, [1, 2])]],
     ['list-append', 'sequential', [step('append', 1), step('read', null, [1, 2])]],
     [
