@@ -22,9 +22,15 @@ export const BREAKS: readonly Break[] = [
       `quorate call plan_transaction '{"steps":["debit","credit"],"requirements":{"atomic":true,"non_blocking":true,"partitions":true}}'`,
       `quorate call plan_transaction pattern=saga steps='[{"name":"charge","type":"pivot"},{"name":"reserve","compensation":"release"},{"name":"ship","type":"retriable"}]'`,
       `quorate call plan_transaction pattern=2pc participants='["postgresql","sqlite"]'`,
+      `quorate call plan_partitions '{"nodes":8,"key_distribution":{"zipf_exponent":1},"system":"dynamodb","requests_per_second":40000}'`,
     ],
     outcome: { exitCode: 1, verdict: 'violated' },
     step: 'A result whose first sentence reports a failure has the verdict `violated`',
+  },
+  {
+    commands: [`quorate call plan_recovery '{"system":"consul","scenario":"member-lost","deployment":"helm"}'`],
+    outcome: { exitCode: 3, verdict: 'unknown' },
+    step: '`plan_recovery` without commands',
   },
   {
     commands: [
