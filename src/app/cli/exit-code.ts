@@ -25,7 +25,7 @@ const SEVERITY: readonly ExitCode[] = [EXIT.done, EXIT.unknown, EXIT.violated, E
 
 export function exitCodeOf(outcome: Result<ToolResult>, tool?: string): ExitCode {
   if (!outcome.ok) return exitCodeOfFailure(outcome.failure);
-  if (tool === 'interpret_logs') return exitCodeOfLogs(outcome.value as Partial<LogReport>);
+  if (tool === 'interpret_logs') return exitCodeOfLogs(outcome.value);
   if (outcome.value.verdict === 'violated') return EXIT.violated;
   return outcome.value.verdict === 'unknown' ? EXIT.unknown : EXIT.done;
 }
