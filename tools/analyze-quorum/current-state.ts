@@ -47,7 +47,7 @@ export function currentState(
 export function restartOf({ system, product }: QuorumModel, request: QuorumRequest): QuorumReport['restart'] {
   if (product === undefined || request.isVolatile || system.nodes.length > RESTART_NODES_MAX) return undefined;
   const cluster = clusterOf(product, statesOf(system, request));
-  return describeRestart(cluster, planRestart(cluster, stepBudget(RESTART_STEPS)));
+  return describeRestart(cluster, planRestart(cluster, stepBudget(RESTART_STEPS)), [request.system ?? '']);
 }
 
 /** A change whose majorities intersect is still unsafe if the running members cannot complete it. */

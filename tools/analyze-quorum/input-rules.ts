@@ -11,7 +11,7 @@ import { isMisspelling } from '../../src/kernel/closest-name.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { listNames, listSettings, unusedSettings } from '../audit-cluster/wording.ts';
+import { describeVolatile, listNames, listSettings, unusedSettings } from '../audit-cluster/wording.ts';
 import { decidingSettings } from './deciding-settings.ts';
 import { flagOtherMemberCount, useMemberList } from './member-list.ts';
 import { flagRemovedComponent, requireRelease, requireSize } from './missing-facts.ts';
@@ -239,7 +239,7 @@ function omitUnusedSettings(request: QuorumRequest): Adjusted {
   if (volatile.length === 0) return { ...omitted, change };
   return {
     change: { ...change, isVolatile: true },
-    conditions: [`With ${listSettings(volatile)}, a restart can lose data, so there is no restart plan.`],
+    conditions: [describeVolatile(volatile)],
     ignored: unusedSettings(unused.filter((name) => !volatile.includes(name))),
   };
 }

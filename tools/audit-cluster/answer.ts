@@ -9,7 +9,7 @@ import type { Audit } from './audit.ts';
 import { type Check, describeDecisiveSettings } from './checks.ts';
 import { describeNow, describeRestartPlan, namesIn, predictionsOf } from './describe-cluster.ts';
 import type { AuditRequest } from './schema.ts';
-import { describeAbsent, unusedSettings, withAdjacentRemedy } from './wording.ts';
+import { describeAbsent, describeVolatile, unusedSettings, withAdjacentRemedy } from './wording.ts';
 
 /** The first sentence, and what it covers, so that no fact repeats it. */
 interface Opening {
@@ -58,6 +58,7 @@ export function answerOf(
       ...(isUnknown ? decisiveGaps : []),
       ...present(absent.conditions),
       ...audit.headlines,
+      describeVolatile(audit.volatileSettings),
       ...audit.provisos,
       ...decisiveGaps,
       canPredict || isUnknown ? undefined : `No loss is predicted, because ${describeDecisiveSettings(audit)}.`,

@@ -1,5 +1,5 @@
 /** Runs the audit of a cluster: the current risk, the impact of each loss, and the restart plan. */
-import { decisiveSettings, outageTopics } from '../../src/catalog/products/decisive-settings.ts';
+import { decisiveSettings, outageTopics, volatileSettings } from '../../src/catalog/products/decisive-settings.ts';
 import type { ClusterStatus } from '../../src/catalog/products/status-formats.ts';
 import type { Cluster } from '../../src/engines/audit/cluster.ts';
 import {
@@ -32,6 +32,8 @@ export interface Audit extends ClusterStatus, Impacts {
   /** The unmodeled settings that can change the effect of a loss. */
   readonly decisiveSettings: readonly string[];
   readonly unusedSettings: readonly string[];
+  /** The settings with which a restart can lose data. */
+  readonly volatileSettings: readonly string[];
   /** The impacts on `coveredPart` alone; without it, the same as for the cluster. */
   readonly onCoveredPart: Impacts;
   readonly restart: RestartPlan | undefined;
@@ -76,29 +78,35 @@ export function audit(status: ClusterStatus, request: AuditRequest, budget: Budg
     return isUncertain && !isOutage(impact.outcome) ? { ...impact, outcome: 'unknown' } : impact;
   };
   const lossesOnCluster = (kind: DomainKind): Loss[] => losses[kind].map((loss) => onCluster(loss, loss.nodes));
+  const settings = sortSettings(status, request);
   return {
     ...status,
-    ...sortSettings(status, request),
+    ...settings,
     now: currentRisk(cluster),
     onCoveredPart: { losses, ifDown },
     losses: { node: lossesOnCluster('node'), host: lossesOnCluster('host'), zone: lossesOnCluster('zone') },
     ifDown: ifDown && onCluster(ifDown, stoppedNodes),
     downLabels: requested.map(({ label }) => label),
-    restart: safeRestartPlan(status, budget),
+    restart: settings.volatileSettings.length > 0 ? undefined : safeRestartPlan(status, budget),
   };
 }
 
 function sortSettings(
   { unmodeledSettings, usesVersion }: ClusterStatus,
   request: AuditRequest,
-): Pick<Audit, 'decisiveSettings' | 'unusedSettings'> {
+): Pick<Audit, 'decisiveSettings' | 'unusedSettings' | 'volatileSettings'> {
   const topics = outageTopics(request.no_write_loss);
   const decisive = new Set(
     [...unmodeledSettings].flatMap(([id, settings]) => decisiveSettings(id, settings, topics).map(({ name }) => name)),
   );
   const all = new Set([...unmodeledSettings.values()].flatMap(Object.keys));
   if (usesVersion) all.delete('version');
-  return { decisiveSettings: [...decisive], unusedSettings: [...all].filter((name) => !decisive.has(name)) };
+  const volatile = new Set([...unmodeledSettings].flatMap(([id, settings]) => volatileSettings(id, settings)));
+  return {
+    decisiveSettings: [...decisive],
+    volatileSettings: [...volatile],
+    unusedSettings: [...all].filter((name) => !decisive.has(name) && !volatile.has(name)),
+  };
 }
 
 function safeRestartPlan(status: ClusterStatus, budget: Budget): RestartPlan | undefined {

@@ -38,7 +38,7 @@ export function handleAuditCluster(
       ...defined({ host, zone }),
     })),
     losses: kinds.flatMap((kind) => losses[kind].map((loss) => ({ kind, name: loss.name, ...impactRow(loss) }))),
-    ...defined({ restart: restart && describeRestart(cluster, restart) }),
+    ...defined({ restart: restart && describeRestart(cluster, restart, result.products) }),
     incomplete: gapsOf(result),
     unread: result.unread.slice(0, limit).map(({ location }) => location),
     evidence: [],

@@ -353,3 +353,11 @@ test('reads Redis node ids that were replaced with labels', async () => {
   expect(verdict).toBe('violated');
   expect(summary).toContain('masters without slots do not vote');
 });
+
+test('a restart plan for Redis includes the switchover, and is withheld without persistence', async () => {
+  expect((await resultOf({ text: REDIS })).restart?.before_leader).toContain('CLUSTER FAILOVER');
+  const { restart, summary } = await resultOf({ text: REDIS, settings: { save: '', appendonly: 'no' } });
+  expect(restart).toBeUndefined();
+  expect(summary).toContain('a restart can lose data');
+  expect(summary).not.toContain('not used');
+});

@@ -52,6 +52,11 @@ export function unusedSettings(names: readonly string[]): IgnoredInput[] {
   ];
 }
 
+export function describeVolatile(names: readonly string[]): string | undefined {
+  if (names.length === 0) return undefined;
+  return `With ${listSettings(names)}, a restart can lose data, so there is no restart plan.`;
+}
+
 /** For settings that the named release lacks. */
 export function describeAbsent(absent: readonly AbsentSetting[]): Pick<Additions, 'conditions' | 'details'> {
   const changes = new Set(absent.map(({ change }) => change));

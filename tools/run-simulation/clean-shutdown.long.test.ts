@@ -176,3 +176,29 @@ test.each([
   const { restart, summary } = await toolCaller('analyze_quorum').resultOf(input);
   expect([restart !== undefined, !String(summary).includes('a restart can lose data')]).toEqual([isPlanned, isPlanned]);
 });
+
+test.each([
+  ['redis-sentinel', 3, 'min-replicas-to-write 100'],
+  ['valkey 9.1 sentinel', 3, 'COORDINATED'],
+  ['redis-cluster', 6, 'CLUSTER FAILOVER'],
+])('the restart plan of %s includes its switchover', async (system, count, command) => {
+  const { restart } = await toolCaller('analyze_quorum').resultOf({ system, node_count: count });
+  expect(restart).toMatchObject({ before_leader: expect.stringContaining(command) });
+});
+
+test.each([
+  ['run_simulation', 'kafka', { 'controlled.shutdown.enable': false, ...DURABLE_KAFKA }],
+  ['run_simulation', 'mongodb', { enableElectionHandoff: false }],
+  ['tune_timeouts', 'patroni', { pause: true }],
+])('%s gives no time for a handover that %s turns off with %j', async (tool, system, settings) => {
+  const question = tool === 'run_simulation' ? { scenario: 'leader-shutdown', runs: 1 } : { rtt_ms: 1 };
+  const result = await toolCaller(tool).resultOf({ system, settings, ...question });
+  expect(result).toMatchObject({ verdict: 'unknown', summary: expect.stringContaining(Object.keys(settings)[0]!) });
+  expect([result.outages, result.failover_ms]).toEqual([undefined, undefined]);
+});
+
+test('the restart of a single node gets no time from the calibration of a cluster', async () => {
+  const call = { system: 'mongodb', nodes: 1, settings: { w: 1 }, scenario: 'rolling-restart', runs: 1 };
+  const { outages = [], calibrated_on: release } = await resultOf(call);
+  expect([release, outages.map((outage) => outage.length_s)]).toEqual([undefined, [undefined]]);
+});

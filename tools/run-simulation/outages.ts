@@ -35,6 +35,8 @@ export function findCalibration(findings: Findings, model: SimulationModel | und
   const { product, measurement, isUndecided, siteLoss } = findings;
   const calibration = product && CALIBRATIONS[product.id];
   if (calibration === undefined || measurement === undefined || isUndecided || model?.isUncalibrated) return undefined;
+  // A single node needs no election, which the measured clusters did.
+  if (findings.prepared.request.nodes === 1) return undefined;
   if (siteLoss?.isFatal === true && measurement.outages.some(({ median }) => median.injected.nodes.length > 1))
     return undefined;
   const hasFaults = measurement.faultClasses.every((each) => each !== undefined && calibration.faults.includes(each));

@@ -14,7 +14,7 @@ import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { findNamed } from '../../src/kernel/names.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { namesOf } from '../analyze-quorum/unmodeled-settings.ts';
+import { namesOf, suggestOmission } from '../analyze-quorum/unmodeled-settings.ts';
 import { listNames, unusedSettings } from '../audit-cluster/wording.ts';
 import { TIMEOUT_MS_MAX, type TimeoutRequest } from './schema.ts';
 import { findModel } from './scope.ts';
@@ -35,6 +35,14 @@ export function omitUnmodeledSettings({
     modeled.map(([name]) => name),
   );
   const names = model.settings.map(({ name }) => name);
+  const disabling = id === undefined ? [] : decisiveSettings(id, others, ['automatic failover'], []);
+  const switches = disabling.filter(({ topic }) => topic !== undefined);
+  if (switches.length > 0)
+    return {
+      change: {},
+      remedy: suggestOmission(switches),
+      undecided: { reason: `${listNames(namesOf(switches))} can turn off the failover, so there are no times.` },
+    };
   const decisive = id === undefined ? Object.keys(others) : namesOf(decisiveSettings(id, others, ['timing'], names));
   const change = { settings: modeled.length === 0 ? undefined : Object.fromEntries(modeled) };
   const ignored = unusedSettings(Object.keys(omitSettings(others, decisive)));

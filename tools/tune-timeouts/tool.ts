@@ -45,6 +45,7 @@ export const tuneTimeouts = defineTool({
   }),
   clampedArguments: ['nodes'],
   inputRules: TIMEOUT_INPUT_RULES,
+  declinedFields: () => ({ warnings: [], evidence: [], references: [] }),
   run: handleTuneTimeouts,
   ignored: ignoredTimeoutArguments,
 });

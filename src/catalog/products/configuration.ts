@@ -3,7 +3,15 @@ import type { SettingValue, SettingValues } from '../../engines/protocols/settin
 
 /** The question that a setting affects. `roles` describe one member, which its file does not identify. */
 export type Topic =
-  'availability' | 'roles' | 'placement' | 'durability' | 'reads' | 'timing' | 'reconfiguration' | 'voter cleanup';
+  | 'availability'
+  | 'roles'
+  | 'placement'
+  | 'durability'
+  | 'reads'
+  | 'timing'
+  | 'automatic failover'
+  | 'reconfiguration'
+  | 'voter cleanup';
 
 /**
  * Maps names, separated by spaces, to the values for which the model is right, such as the default. In a name, `*`

@@ -49,6 +49,7 @@ const INFORMAL: Configuration['decisive'] = {
     'voters weights': UNSET,
   },
   durability: { fsync: ON, ...VOLATILE },
+  'automatic failover': { 'auto_failover automatic_failover': ON },
   timing: { 'election_timeout* session_timeout failover_timeout*': UNSET },
   reads: {
     'cache cached client*cach* read*cache sticky* pin_* causal* read_from* read_your_writes*': OFF,

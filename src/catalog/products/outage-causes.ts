@@ -5,7 +5,8 @@ import type { FaultClass } from '../../engines/simulator/outages/fault-class.ts'
 import type { SimulatedOutage } from '../../engines/simulator/outages/measure-outages.ts';
 import { formatSeconds } from '../../kernel/outage.ts';
 import { CALIBRATIONS } from './calibration.ts';
-import { type NamedRelease, sentinelSwitchover } from './redis-sentinel/switchover.ts';
+import { sentinelSwitchover } from './redis-sentinel/switchover.ts';
+import type { NamedRelease } from './replication.ts';
 
 export interface Explanation {
   /** A clause. */

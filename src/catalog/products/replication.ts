@@ -10,6 +10,12 @@ import type { Setting, SettingValue, SettingValues } from '../../engines/protoco
 import type { Fact } from '../../kernel/fact.ts';
 import type { Requirement } from '../../kernel/verdict.ts';
 
+/** The release in the name of a product, and the fork that has it. */
+export interface NamedRelease {
+  readonly release?: string;
+  readonly fork?: string;
+}
+
 /** A cluster member, described by the caller or read from status output. */
 export interface Member {
   /** Index in the list of nodes. */
@@ -217,6 +223,8 @@ export interface Replication {
   readonly releases?: readonly ReleaseChange[];
   /** Other names that the product's own release number may follow. */
   readonly releaseNames?: readonly string[];
+  /** The steps before the restart of a leader, if a restart in place can lose writes. */
+  readonly switchover?: (named: NamedRelease) => string;
   /** The titles of forks that continue the product's release numbers. */
   readonly continuingForks?: readonly string[];
   /** The release at which each fork began. A fork numbers its own releases differently. */

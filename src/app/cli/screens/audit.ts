@@ -16,6 +16,7 @@ export function auditOverview(brief: ToolResult, report: AuditReport): ToolResul
     warnings: nonEmpty(warnings),
     unsafe_losses: nonEmpty(losses.filter(({ outcome }) => outcome !== 'safe')),
     restart_batches: nonEmpty(restart?.batches.map((nodes, index) => ({ batch: index + 1, nodes: nodes.join(', ') }))),
+    before_leader: restart?.before_leader,
     do_not_restart: restart?.blocked,
     assumptions,
     next_steps,

@@ -1,4 +1,4 @@
-import { type Configuration, countedMembers, UNSET } from '../configuration.ts';
+import { type Configuration, countedMembers, ON, UNSET } from '../configuration.ts';
 
 export const configuration: Configuration = {
   source: 'https://kafka.apache.org/41/documentation.html#configuration',
@@ -8,7 +8,11 @@ export const configuration: Configuration = {
     roles: { roles: UNSET },
     reads: { 'replica.selector.class': UNSET },
     // The modeled timers are those of KRaft.
-    timing: { 'replica.lag.time.max.ms': /^30000$/, 'zookeeper.connect zookeeper.session.timeout.ms': UNSET },
+    timing: {
+      'controlled.shutdown.enable': ON,
+      'replica.lag.time.max.ms': /^30000$/,
+      'zookeeper.connect zookeeper.session.timeout.ms': UNSET,
+    },
   },
   // These belong to share groups, Kafka Connect, Kafka Streams and the internal topics of Confluent Platform.
   unrelated: `share.coordinator.* *storage.replication.factor *standby.replicas remote.log.*

@@ -20,7 +20,12 @@ export const configuration: Configuration = {
       'storage.engine': /^wiredTiger$/i,
     },
     reads: { enableMajorityReadConcern: ON },
-    timing: { catchUpTimeoutMillis: /^-1$/, catchUpTakeoverDelayMillis: /^30000$/, heartbeatTimeoutSecs: /^10$/ },
+    timing: {
+      enableElectionHandoff: ON,
+      catchUpTimeoutMillis: /^-1$/,
+      catchUpTakeoverDelayMillis: /^30000$/,
+      heartbeatTimeoutSecs: /^10$/,
+    },
   },
   unrelated: 'writeConcern.j',
   memberList: { names: /(?:^|\.)members[.[]\d+\]?\.(?:host|votes|priority|hidden|arbiterOnly)$/, parse: parseMembers },

@@ -9,6 +9,7 @@ export const configuration: Configuration = {
     },
     roles: { 'nofailover nosync nostream': OFF, 'failover_priority sync_priority': POSITIVE, replicatefrom: UNSET },
     durability: { 'fsync full_page_writes': ON },
+    'automatic failover': { pause: OFF },
     timing: {
       failsafe_mode: OFF,
       'primary_start_timeout master_start_timeout': /^300$/,

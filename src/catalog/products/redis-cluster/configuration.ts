@@ -10,6 +10,7 @@ export const configuration: Configuration = {
       'cluster-replica-validity-factor cluster-slave-validity-factor': /^(?:0|[1-9]\d+)$/,
     },
     roles: { 'cluster-replica-no-failover cluster-slave-no-failover': OFF },
+    'automatic failover': { 'cluster-replica-no-failover cluster-slave-no-failover': OFF },
     durability: { waitaof: OFF, ...SNAPSHOT_SWITCHES },
     reads: { 'replica-read-only slave-read-only replica-serve-stale-data slave-serve-stale-data': ON },
   },

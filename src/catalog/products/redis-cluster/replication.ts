@@ -62,6 +62,8 @@ export const replication: Replication = {
     undecidedShutdown: unsavedShutdown,
     differs: 'it covers one shard of the cluster',
   }),
+  switchover: () =>
+    'Before you restart a master, run CLUSTER FAILOVER on its replica, and repeat it if the replica is not the master after 6 s.',
   facts: [
     fact(SOURCE, 'The cluster needs a majority of its masters, and a replica for each master that has failed.'),
     fact(SOURCE, 'Replication is asynchronous: a failover loses writes that the promoted replica lacks.'),

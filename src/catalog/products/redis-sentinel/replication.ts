@@ -17,6 +17,7 @@ import {
   serviceVoters,
 } from '../voting.ts';
 import { simulation } from './simulation.ts';
+import { sentinelSwitchover } from './switchover.ts';
 
 const SOURCE = 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/';
 
@@ -98,6 +99,7 @@ export const replication: Replication = {
   unmodeledEffects: ['wait'],
   ...redisConsistency,
   simulation,
+  switchover: (named) => `Before you stop the primary, replace it: ${sentinelSwitchover(named)}`,
   continuingForks: ['Valkey'],
   releases: [
     {

@@ -4,10 +4,8 @@
  * A plain SENTINEL FAILOVER leaves the old primary writable. CLIENT PAUSE is no fence: it ends at a fixed time, and the
  * Sentinels cannot demote a paused server. A high min-replicas-to-write lasts until it is undone.
  */
-import type { ProductFacet } from '../product.ts';
 import { isBefore } from '../releases.ts';
-
-export type NamedRelease = Pick<ProductFacet<'replication'>, 'release' | 'fork'>;
+import type { NamedRelease } from '../replication.ts';
 
 const COORDINATED = 'SENTINEL FAILOVER <name> COORDINATED';
 
