@@ -1,6 +1,14 @@
 /** Masks every value below the name of a credential, at any depth and in any of the notations that programs print. */
 import { encodedValues } from './encoded-text.ts';
-import { AMBIGUOUS_WORD, CREDENTIAL_WORDS, isCredentialName, isDescriptiveName, isSecretName } from './names.ts';
+import {
+  AMBIGUOUS_WORD,
+  CREDENTIAL_WORDS,
+  hasSecretNumbers,
+  isCredentialName,
+  isDescriptiveName,
+  isFlattenedSecretName,
+  isSecretName,
+} from './names.ts';
 import { looksRandom } from './tokens.ts';
 import {
   AFTER_STRING,
@@ -74,6 +82,8 @@ const ELEMENT_START = /[[,] ?(\\*["'])(?:[A-Z\d_]+|--[\w.-]+)=$/;
 /** After a command such as `HSET`, a value follows a name. After `HMGET`, another name does. */
 const SET_COMMAND = /"[hm]?set(?:nx)?\\*" [^\n]*$/i;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
+/** A count or an HTTP status. */
+const SMALL_NUMBER = /^\d{1,3}$/;
 const WORDS = /^[A-Za-z][a-z]*(?:[ _.-][A-Za-z][a-z]*)*$|^[A-Z_]+$/;
 
 /** With `isStrict`, only a random value under an unambiguous name is masked. */
@@ -124,7 +134,9 @@ function* secretsAfterNames(text: string, isStrict: boolean): Generator<Value> {
     for (const value of nested?.scalars ?? scalarAfter(label, text, from, keyQuote)) {
       const content = text.slice(value.from, value.until);
       // A scalar with a name of its own is masked for that name too, even if the outer name is a weak sign.
-      const isNamed = !isStrict && isCredentialName(value.key ?? path ?? '') && !NUMBER.test(content);
+      const member = value.key ?? path ?? '';
+      const isNamed =
+        !isStrict && isCredentialName(member) && (!NUMBER.test(content) || isSecretNumber(member, content));
       if (NO_SECRET.test(content) || !(isNamed || isSecret(label, value, content, isStrict))) continue;
       maskedUntil = value.until;
       yield value;
@@ -139,6 +151,12 @@ function membersAt(text: string, from: number, keyQuote: string): Nested | undef
   return (isWord ? undefined : typed) ?? nestedValues(text, from, keyQuote);
 }
 
+/** `secrets=12` is a count, and `failed to get secret: 404` has a status. */
+function isSecretNumber(name: string, value: string, separator = ''): boolean {
+  const mayBeSmall = /s$/i.test(name) || separator.startsWith(':');
+  return NUMBER.test(value) && hasSecretNumbers(name) && !(mayBeSmall && SMALL_NUMBER.test(value));
+}
+
 /** Outside the environment, a key is usually that of a row or a cache. */
 function mayBeSecret(name: string, part: string): boolean {
   const isNamed = !part.startsWith('_') || name === name.toUpperCase();
@@ -147,12 +165,16 @@ function mayBeSecret(name: string, part: string): boolean {
 
 function isSecret(label: Label, { isQuoted, key }: Value, value: string, isStrict: boolean): boolean {
   const { name, word, path, separator, isListed } = label;
-  if (word === undefined) return looksRandom(value);
+  if (word === undefined) {
+    const isFlattened = !isStrict && /[=:]/.test(separator) && isFlattenedSecretName(name);
+    return looksRandom(value) || (isFlattened && !SMALL_NUMBER.test(value) && !isDescriptiveName(key ?? ''));
+  }
   if (name === 'PWD' && value.startsWith('/')) return false;
   const prefix = name.slice(0, -word.length);
   const isPlural = /(?<!credential|pas)s$/i.test(word);
   const isAmbiguous = isPlural || (AMBIGUOUS_WORD.test(word) && (/^-*$/.test(prefix) || /^token$/i.test(word)));
   if (isStrict) return looksRandom(value) && !(isAmbiguous && /^(?:fenc|lock|lease|page|$)/i.test(prefix));
+  if (/\S/.test(separator) && isSecretNumber(name, value, separator)) return !isDescriptiveName(key ?? path ?? '');
   // `tokens=12` is a count.
   if (isPlural && NUMBER.test(value)) return false;
   const isPlain = NUMBER.test(value) || WORDS.test(value);

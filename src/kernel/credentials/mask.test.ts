@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { maskCredentials, maskEvidentCredentials, mayHaveCredential } from './mask.ts';
+import { maskCredentials, maskEvidentCredentials, maskSpanAttributes, mayHaveCredential } from './mask.ts';
 import { isShown, privateKey, randomText, SHAPES } from './testdata/shapes.ts';
 
 test.each([
@@ -43,6 +43,20 @@ test.each([
   ['credentials=#<C db="a"> port=1', 'credentials=#<C db="***"> port=1'],
   ["credentials: Map(1) { 'db' => 'a' }, port: 1", "credentials: *** { 'db' => '***' }, port: 1"],
   ['{"secretConfig":{"password":{"new":"a"}}}', '{"secretConfig":{"password":{"new":"***"}}}'],
+  ['{"secret":918273645,"secrets":[918273652]}', '{"secret":"***","secrets":["***"]}'],
+  ['{"tokens":{"secret":1234,"a":"b"}}', '{"tokens":{"secret":"***","a":"***"}}'],
+  ['secret=12 access_token=918273 token=918273', 'secret=*** access_token=*** token=918273'],
+  ['{"credentials_db":"a","password_new":"b"}', '{"credentials_db":"***","password_new":"***"}'],
+  ['key=swordfish command=AUTH db=0', 'key=*** command=AUTH db=0'],
+  [
+    '{"db.operation.parameter.0":"a}b","db.operation.name":"AUTH"}',
+    '{"db.operation.parameter.0":"***","db.operation.name":"AUTH"}',
+  ],
+  [
+    '{"db_operation_name":"HELLO","db_operation_parameter_3":1234}',
+    '{"db_operation_name":"HELLO","db_operation_parameter_3":"***"}',
+  ],
+  ['[{"cmd":"auth","key":"a"},{"cmd":"get","key":"b"}]', '[{"cmd":"auth","key":"***"},{"cmd":"get","key":"b"}]'],
 ])('masks %s', (line, expected) => {
   expect(maskCredentials(line)).toBe(expected);
   expect(mayHaveCredential(line)).toBe(true);
@@ -147,6 +161,9 @@ test.each([
   'invalid password value: too short',
   'update users set password = $1 where token = ?',
   'AUTH failed',
+  'command=AUTH\ncommand=GET key=cart',
+  'failed to get secret: 404 Not Found, with secrets=12 secrets_loaded=3 sig=11',
+  '{"token":918273647,"token_type":"a","secret_name":"db-1","password_file":"/a","secret_version":"v2"}',
   'invalid token: expired {"ip":"10.0.0.1"}',
   'invalid token: expired (retry in 5s) [main]',
   'GET /a?session_idle_timeout=30',
@@ -173,6 +190,12 @@ test.each([
 
 test('a line may have a credential if it has the shape of one with a percent-encoded name', () => {
   expect(mayHaveCredential('GET /login?user%5Bemail%5D=a')).toBe(true);
+});
+
+test('the name of a span decides whether its arguments are secret', () => {
+  const attributes = { 'redis.args': '["swordfish"]', db: 0 };
+  expect(maskSpanAttributes('AUTH', attributes)).toBe('{"redis.args":"***","db":0}');
+  expect(maskSpanAttributes('GET', attributes)).toBe(JSON.stringify(attributes));
 });
 
 test('a name in a model or in code labels no evident credential', () => {

@@ -8,6 +8,7 @@ import { CREDENTIAL_WORDS } from './names.ts';
 import { maskAddresses, maskCommands, POSITION_HINT } from './positions.ts';
 import { maskKeyLines, maskPrivateKeys } from './private-keys.ts';
 import { maskRedisCommands } from './redis-commands.ts';
+import { COMMAND_FIELD_HINT, maskCommandFields } from './redis-fields.ts';
 import { SECRET_MASK } from './secret-mask.ts';
 import { replaceTokens } from './tokens.ts';
 import { maskUrlParameters, URL_PARAMETER_HINT } from './url-parameters.ts';
@@ -28,6 +29,11 @@ export function maskEvidentCredentials(text: string): string {
   return mask(text, true);
 }
 
+/** The attributes of a span as JSON. The name of the span may be the command whose arguments they hold. */
+export function maskSpanAttributes(name: string, attributes: object): string {
+  return maskCredentials(maskCommandFields(JSON.stringify(attributes), false, name));
+}
+
 /** The start of a text, with `…` if it is cut. It is masked first, because a cut could hide the form of a credential. */
 export function maskedStart(text: string, lengthMax: number): string {
   const masked = maskCredentials(text.slice(0, lengthMax + LOOKAHEAD));
@@ -39,6 +45,7 @@ function mask(text: string, isStrict: boolean): string {
   const hasLabel = LABEL_HINT.test(masked);
   if (hasLabel || POSITION_HINT.test(masked)) masked = maskCommands(maskAddresses(masked), isStrict);
   if (URL_PARAMETER_HINT.test(masked)) masked = maskUrlParameters(masked, isStrict);
+  masked = maskCommandFields(masked, isStrict);
   return hasLabel ? maskLabeledValues(maskRedisCommands(masked, isStrict), isStrict) : masked;
 }
 
@@ -47,6 +54,7 @@ export function mayHaveCredential(text: string): boolean {
   // The shape of a log line omits a name that follows a percent-encoded character, because it has a digit.
   if (/%[a-z]{0,20}\d/i.test(text)) return true;
   if (LABEL_HINT.test(text) || POSITION_HINT.test(text) || URL_PARAMETER_HINT.test(text)) return true;
+  if (COMMAND_FIELD_HINT.test(text)) return true;
   // Without a label or a position, a credential is a token or a key, and never a short word.
   return !/^[a-z -]{0,12}$/.test(text) && maskCredentials(text) !== text;
 }

@@ -33,6 +33,22 @@ const PUBLIC_NAME =
 const DESCRIPTIVE_NAME =
   /(?:^|_)(?:TYPE|KIND|METHOD|MECHANISM|SCHEME|PROVIDER|ALGORITHM|NAME|NAMESPACE|USER|USERNAME|ROLE|ID|ERROR|REASON|MESSAGE|STATUS|RESULT|COUNT|MS|SECONDS|TTL)$/;
 
+/** Prometheus and Loki replace the dots of a name with underscores. Most other `password_…` and `token_…` are settings. */
+const FLATTENED_NAME = /(?:^|_)(?:(?:CREDENTIAL|SECRET)S?_|PASSWORDS?_(?:NEW|OLD|CURRENT|\d+)$)/;
+const METADATA_NAME =
+  /_(?:VERSION|SOURCE|STORE|BACKEND|ENGINE|REF|MODE|STATE|TOTAL|SIZE|LENGTH|AGE|AT|TIME|TIMEOUT|INTERVAL)$/;
+
+/** Whether the name is that of a secret member with underscores for dots, as `credentials_db` is. */
+export function isFlattenedSecretName(name: string): boolean {
+  const constant = name.toUpperCase().replaceAll('.', '_');
+  return FLATTENED_NAME.test(constant) && !DESCRIPTIVE_NAME.test(constant) && !METADATA_NAME.test(constant);
+}
+
+/** Below other names, a number may be a fencing token, a position on a ring, a signal or a count. */
+export function hasSecretNumbers(name: string): boolean {
+  return /(?:secrets?|credentials?|passwords?|keys|(?:access|refresh|auth|api|bearer)[_.-]?token)$/i.test(name);
+}
+
 /** Whether the name ends with a word that labels a credential. */
 export function isCredentialName(name: string): boolean {
   return CREDENTIAL_NAME.test(name);

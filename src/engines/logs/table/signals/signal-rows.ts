@@ -1,7 +1,7 @@
 /** Reads the spans and the samples of the selected period, as rows of the SQL tables. */
 import { formatTimestamp } from '../../../../kernel/calendar.ts';
 import type { TextFiles } from '../../../../kernel/call-services.ts';
-import { maskCredentials } from '../../../../kernel/credentials/mask.ts';
+import { maskCredentials, maskSpanAttributes } from '../../../../kernel/credentials/mask.ts';
 import type { SpanEntry } from '../../input/signals/entries.ts';
 import { readSignalFile } from '../../input/signals/signal-files.ts';
 import { isInPeriod, type Period } from '../../model/period.ts';
@@ -55,7 +55,7 @@ export function* spanRows(
       Number(hasFailed(spans, row)),
       Number(failsFirst(spans, row)),
       maskCredentials(entry.message) || texts[spans.message[row] as number] || null,
-      maskCredentials(JSON.stringify(entry.attributes)),
+      maskSpanAttributes(entry.operation, entry.attributes),
       file,
     ];
   };
