@@ -57,6 +57,12 @@ test.each([
     '{"db_operation_name":"HELLO","db_operation_parameter_3":"***"}',
   ],
   ['[{"cmd":"auth","key":"a"},{"cmd":"get","key":"b"}]', '[{"cmd":"auth","key":"***"},{"cmd":"get","key":"b"}]'],
+  ['{"operation":{"parameter":{"0":"a"},"name":"AUTH"}}', '{"operation":{"parameter":{"0":"***"},"name":"AUTH"}}'],
+  [
+    '{"redis":{"args":"a"},"db":{"operation":{"name":"AUTH"}}}',
+    '{"redis":{"args":"***"},"db":{"operation":{"name":"AUTH"}}}',
+  ],
+  ['{"cmd":"AUTH","key":"requirepass","value":"a"}', '{"cmd":"AUTH","key":"***","value":"***"}'],
 ])('masks %s', (line, expected) => {
   expect(maskCredentials(line)).toBe(expected);
   expect(mayHaveCredential(line)).toBe(true);

@@ -31,7 +31,7 @@ export function maskEvidentCredentials(text: string): string {
 
 /** The attributes of a span as JSON. The name of the span may be the command whose arguments they hold. */
 export function maskSpanAttributes(name: string, attributes: object): string {
-  return maskCredentials(maskCommandFields(JSON.stringify(attributes), false, name));
+  return maskCommandFields(maskCredentials(JSON.stringify(attributes)), false, name);
 }
 
 /** The start of a text, with `…` if it is cut. It is masked first, because a cut could hide the form of a credential. */
@@ -45,8 +45,9 @@ function mask(text: string, isStrict: boolean): string {
   const hasLabel = LABEL_HINT.test(masked);
   if (hasLabel || POSITION_HINT.test(masked)) masked = maskCommands(maskAddresses(masked), isStrict);
   if (URL_PARAMETER_HINT.test(masked)) masked = maskUrlParameters(masked, isStrict);
-  masked = maskCommandFields(masked, isStrict);
-  return hasLabel ? maskLabeledValues(maskRedisCommands(masked, isStrict), isStrict) : masked;
+  if (hasLabel) masked = maskLabeledValues(maskRedisCommands(masked, isStrict), isStrict);
+  // This rule comes last, because a `key` field that it masks may name another secret.
+  return maskCommandFields(masked, isStrict);
 }
 
 /** Whether text with these words may have a credential, whatever its numbers are. */

@@ -3,9 +3,11 @@ import { looksRandom } from './tokens.ts';
 import { maskValues, matchAt, matchesIn, NO_SECRET, nestedValues, QUOTE, quotedValue, type Value } from './values.ts';
 
 const SEPARATOR = `(${QUOTE})? ?[=:] ?`;
-const COMMAND = String.raw`(?:command|cmd|db[._]operation)(?:[._]?name)?${SEPARATOR}(?:${QUOTE})?(?:auth|hello)(?![\w./-])`;
+/** The attributes of an OTLP log record are nested at their dots. */
+const NESTED_NAME = String.raw`name(?<=operation\\*":\{(?:[^{}]|\{[^{}]{0,400}\}){0,100})`;
+const COMMAND = String.raw`(?:(?:command|cmd|db[._]operation)(?:[._]?name)?|${NESTED_NAME})${SEPARATOR}(?:${QUOTE}(?:auth|hello)${QUOTE}|(?:auth|hello)(?![\w./-]))`;
 const ARGUMENT = String.raw`(?<![a-z])(?<!(?:cache|idempotency|partition|routing)[._-])(?:arg[sv]?|arguments?|params?|parameters?|keys?)(?:[._]?\d{1,2})?${SEPARATOR}`;
-/** A record is an object, or a line outside any object. */
+/** A record is an object with the objects in its members, or a line outside any object. */
 const TOKEN = new RegExp(String.raw`[{}\n]|(${COMMAND})|${ARGUMENT}`, 'gi');
 const OPENING_QUOTE = new RegExp(String.raw`${QUOTE}(?![,:] ?\\*"|[}\]]+(?:,|$))`, 'y');
 const BARE_ARGUMENT = /(?:[^\s"'\\]|\\+(?![\\"'nrt]))+/y;
@@ -32,6 +34,7 @@ export function maskCommandFields(text: string, isStrict: boolean, command = '')
     const record = open.at(-1) as CommandRecord;
     if (commandField !== undefined) record.isSecret = true;
     else if (token === '}') open.length = Math.max(1, open.length - 1);
+    else if (token === '{' && /: ?$/.test(text.slice(Math.max(0, index - 2), index))) open.push(record);
     else if (token === '{' || token === '\n') {
       if (token === '\n') open = [];
       const next = { ...line(), isSecret: isNamed && index === 0 };
@@ -39,8 +42,8 @@ export function maskCommandFields(text: string, isStrict: boolean, command = '')
       records.push(next);
     } else {
       const from = index + token.length;
-      // An object may be a record of its own.
-      if (/^\[?\{/.test(text.slice(from, from + 2))) continue;
+      // An object holds arguments only if its keys are positions.
+      if (/^\[?\{(?!\\*"\d)/.test(text.slice(from, from + 12))) continue;
       const values = fieldValues(text, from, keyQuote);
       record.values.push(values);
       readUntil = values.at(-1)?.until ?? from;
