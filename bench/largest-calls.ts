@@ -20,7 +20,7 @@ const SIZE_REFUSAL = /^input\/(?:too_large|conflict)/;
 
 interface Outcome {
   readonly name: string;
-  readonly kind: 'answered' | 'refused' | 'failed';
+  readonly kind: 'answered' | 'refused' | 'stopped' | 'failed';
   readonly ms: number;
 }
 
@@ -51,6 +51,7 @@ export const largestCalls: Topic = {
       checks: [
         slowestCheck('answered', outcomes, TIME_LIMIT_MS_DEFAULT),
         slowestCheck('refused', outcomes, REFUSAL_MS_MAX),
+        slowestCheck('stopped', outcomes, 2 * SEARCH_LIMIT_MS),
         { claim: 'no call fails otherwise', measured: `failed: ${failed.join(', ') || 'none'}`, holds: !failed.length },
         coverageCheck(Object.keys(LARGEST_CALLS)),
       ],
@@ -67,7 +68,7 @@ async function callEach(tool: string, limit: object, folder: string, note: (line
       const { isError, content } = await client.callTool({ name: tool, arguments: { ...input, ...limit } });
       const ms = Math.round(performance.now() - startMs);
       const error = isError === true ? ((content as { text: string }[])[0]?.text ?? '') : undefined;
-      const kind = error === undefined ? 'answered' : SIZE_REFUSAL.test(error) ? 'refused' : 'failed';
+      const kind = kindOf(error);
       const name = `${tool}, ${size}`;
       note(`${name}: ${kind} in ${ms} ms${error === undefined ? '' : ` (${error.split('\n')[0]})`}`);
       outcomes.push({ name, kind, ms });
@@ -76,6 +77,12 @@ async function callEach(tool: string, limit: object, folder: string, note: (line
     await client.close();
   }
   return outcomes;
+}
+
+function kindOf(error: string | undefined): Outcome['kind'] {
+  if (error === undefined) return 'answered';
+  if (error.startsWith('time/exceeded')) return 'stopped';
+  return SIZE_REFUSAL.test(error) ? 'refused' : 'failed';
 }
 
 function slowestCheck(kind: Outcome['kind'], outcomes: readonly Outcome[], limitMs: number): Check {
