@@ -69,7 +69,7 @@ export function resolveScenario(request: SimulationToolRequest): Adjusted {
   const count = countIn(name);
   const isCrash = readings.every((each) => CRASHES.includes(each.name));
   if (isCrash && (count > 1 || (EMPTY_DISK.test(name) && LEADER.test(name)))) return crashOf(request, name, count);
-  // Of the named crashes, only leader-lost is permanent.
+  // The only permanent named crash is leader-lost.
   if (
     PERMANENT.test(name) &&
     faults.length === 1 &&

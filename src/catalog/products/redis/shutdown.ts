@@ -1,4 +1,4 @@
-/** What a Redis or Valkey server does on SIGTERM, after `prepareForShutdown` and `finishShutdown` in server.c. */
+/** The behavior of a Redis or Valkey server on SIGTERM, after `prepareForShutdown` and `finishShutdown` in server.c. */
 import { flag, integer, type Setting, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import { type Configuration, OFF, ON } from '../configuration.ts';

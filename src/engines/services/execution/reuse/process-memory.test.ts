@@ -13,7 +13,7 @@ const response = (status: number) => statement('A', 'to /', '', { role: 'respons
 
 type Repetition = [name: string, first: Exchange[], second: Exchange[], sql?: string];
 
-/** What the memory of the processes reports after two runs of one request. */
+/** The findings about the processes after two runs of one request. */
 function afterRepetition(first: Exchange[], second: Exchange[], sql = 'select from orders') {
   const plan = planWith({ checks: [sqlCheck(sql)] });
   const memory = new ProcessMemory(() => new Housekeeping());
