@@ -13,7 +13,7 @@ test.each([
   [{ system: 'mongodb', nodes: 9, scenario: 'leader-down' }, 'at most 7 voting members'],
   [{ system: 'redpanda', nodes: 5, down: ['n1', 'n2'] }, 'can stop'],
   [{ system: 'zookeeper', scenario: 'stale-reads' }, 'not linearizable'],
-  [{ system: 'kafka', scenario: 'power outage' }, 'flushed to disk'],
+  [{ system: 'kafka', scenario: 'power outage' }, 'saved to its disk'],
   [{ system: 'kafka', settings: { acks: 1 }, scenario: 'one-node-down' }, 'can lose acknowledged'],
   [{ system: 'kafka', settings: { 'replication.factor': 1 } }, 'A partition with 1 replica'],
   [{ system: 'redpanda', settings: { acks: 1 }, scenario: 'none' }, 'can lose acknowledged'],
@@ -109,7 +109,7 @@ test.each([
 });
 
 test.each([
-  ['redis-sentinel', { a: 2, b: 2 }, 'a', 'unknown', 'It violates no safety property'],
+  ['redis-sentinel', { a: 2, b: 2 }, 'a', 'unknown', 'no verdict on availability'],
   ['redis-sentinel', { a: 2, b: 3 }, 'a', 'violated', 'acknowledged writes in 1 of 1 run'],
   ['redis-sentinel', { a: 2, b: 3 }, 'b', 'violated', 'acknowledged writes in 1 of 1 run'],
   ['patroni', { a: 2, b: 1 }, 'a', 'unknown', 'does not fail over'],
@@ -117,6 +117,12 @@ test.each([
   const faults = [{ kind: 'partition', at_ms: 500, nodes: [site] }];
   const report = await resultOf({ system, sites, faults, runs: 1, duration_ms: 4000 });
   expect(report).toMatchObject({ verdict, summary: expect.stringContaining(text) });
+});
+
+test('Sentinels that are split evenly start no failover, so safety holds', async () => {
+  const faults = [{ kind: 'partition', at_ms: 500, nodes: ['a'] }];
+  const call = { system: 'redis-sentinel', sites: { a: 2, b: 2 }, faults, runs: 1, duration_ms: 4000 };
+  expect(await resultOf({ ...call, safety_only: true })).toMatchObject({ verdict: 'holds' });
 });
 
 test.each([

@@ -78,7 +78,7 @@ test.each([
     'Enable failsafe_mode',
     { settings: { dcs: 'external', failsafe_mode: true } },
   ],
-  [{ system: 'etcd', nodes: 2, scenario: 'one-node-down' }, {}, 'Add a node', { nodes: 3 }],
+  [{ system: 'etcd', nodes: 2, scenario: 'one-node-down' }, {}, 'Use three replicas', { nodes: 3 }],
 ])('the remedy for the outage of %j with %j gives holds without an outage', async (call, settings, remedy, change) => {
   expect((await resultOf({ ...call, runs: 1, settings })).summary).toContain(remedy);
   expect(await resultOf({ ...call, runs: 1, ...change })).toMatchObject({ verdict: 'holds', outages: [] });

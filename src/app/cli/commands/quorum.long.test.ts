@@ -56,7 +56,8 @@ test.each(examples.filter((line) => !/--(?:html|svg)/.test(line)))('%s answers i
 
 test.each([
   ['quorum etcd --sites paris=3,rome=2 --survive site', 1],
-  ['solve consensus sites.paris=2 sites.rome=1', 0],
+  ['solve consensus sites.paris=2 sites.rome=1', 1],
+  ['solve consensus sites.paris=1 sites.rome=1 sites.oslo=1', 0],
 ])('quorate %s writes the diagram with --svg and --html', async (line, exitCode) => {
   const base = join(mkdtempSync(join(tmpdir(), 'quorate-cluster-')), 'cluster');
   const result = await runQuorate([...splitShellWords(line), '--svg', `${base}.svg`, '--html', `${base}.html`]);

@@ -15,16 +15,16 @@ const quorate = (line: string) => runQuorate(splitShellWords(line));
 const unwrapped = (text: string): string => text.replaceAll(/\s+/g, ' ');
 
 test.each([
-  ['POST /payouts -t istio', 'operation="POST /payouts" targets=istio'],
-  ['envoy "GET /a?b=c" --target grpc', 'operation="GET /a?b=c" targets=envoy,grpc'],
-  ['--retries 2 --deadline-ms 1.5s --layers 3,2', 'max_attempts=3 deadline_ms=1500 layers=[3,2]'],
-  ['--no-idempotent --retry-on timeout --retry-on unavailable', 'idempotent=false retry_on=timeout,unavailable'],
-  ['--outage-ms 30s', 'outage_ms=30000'],
-  ['--idempotent hedge_after_ms=50', 'idempotent=true hedge_after_ms=50'],
-])('quorate retry %s --json is the call %s', async (line, call) => {
+  ['POST /payouts -t istio', 'operation="POST /payouts" targets=istio', 0],
+  ['envoy "GET /a?b=c" --target grpc', 'operation="GET /a?b=c" targets=envoy,grpc', 0],
+  ['--retries 2 --deadline-ms 1.5s --layers 3,2', 'max_attempts=3 deadline_ms=1500 layers=[3,2]', 1],
+  ['--no-idempotent --retry-on timeout --retry-on unavailable', 'idempotent=false retry_on=timeout,unavailable', 1],
+  ['--outage-ms 30s', 'outage_ms=30000', 0],
+  ['--idempotent hedge_after_ms=50', 'idempotent=true hedge_after_ms=50', 0],
+])('quorate retry %s --json is the call %s', async (line, call, exitCode) => {
   const result = await quorate(`retry ${line} --json`);
   expect(result).toEqual(await quorate(`call generate_retry_config ${call} --json`));
-  expect([result.exitCode, result.err]).toEqual([0, '']);
+  expect([result.exitCode, result.err]).toEqual([exitCode, '']);
 });
 
 const FILE_TARGETS = RETRY_TARGETS.filter(({ format }) => format === 'yaml' || format === 'json');
