@@ -70,10 +70,10 @@ const STEPS: readonly Step[] = [
   [/^run (CONFIG REWRITE)/, ({ cluster }, command) => Promise.all(cluster.servers.map((each) => send(each, command)))],
 ];
 
-/** The start of the advice, and the sentences after it that have no step. */
+/** The start of the advice, and the sentences after it that have no step. These servers start without flags. */
 const INTRODUCTION =
   /(?:To avoid the loss, (?:replace [^:]*: )?|(?:Before you stop the primary,|first) replace it: |Before any restart, )/;
-const END = /^(?:$|Writes pause|From Valkey|Assumed|When the old leader returns|settings\.)/;
+const END = /^(?:$|Writes pause|From Valkey|Change a flag|Assumed|When the old leader returns|settings\.)/;
 
 /** The simulation blocks the event loop, so every answer is computed before the clients of any trial start. */
 export type Trial = (scratch: string) => Promise<string>;
