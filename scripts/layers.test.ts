@@ -8,7 +8,14 @@ import { expect, test } from 'vitest';
 import { importsOf, resolveImport } from './imports.ts';
 
 /** From top to bottom. A file may import from its own layer and from lower rows, but not across its row. */
-const LAYERS = [['src/app'], ['tools'], ['src/catalog'], ['src/engines', 'src/runtime', 'src/render'], ['src/kernel']];
+const LAYERS = [
+  ['src/app'],
+  ['tools'],
+  ['src/deployment'],
+  ['src/catalog'],
+  ['src/engines', 'src/runtime', 'src/render'],
+  ['src/kernel'],
+];
 
 const SERVICES = 'src/engines/services';
 const SERVICE_LAYERS = [

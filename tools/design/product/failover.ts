@@ -11,6 +11,7 @@ import type { DistributedSolution, SolutionConfiguration } from '../../../src/ru
 import { detectorOf } from '../../tune-timeouts/scope.ts';
 import { settingValuesIn } from '../../tune-timeouts/settings.ts';
 import { distancesOf } from '../solution/distances.ts';
+import { retrySettings } from '../solution/retry.ts';
 import type { Deployment } from './deployment-rules.ts';
 
 export interface Failover extends OutageRange {
@@ -42,6 +43,16 @@ export function failoverOf(deployment: Deployment): Failover | undefined {
     },
     violatedRules: settings.violatedRules,
   };
+}
+
+/** An attempt covers a new connection, the client's round trip and the commit, on a loaded server. */
+const ATTEMPT_MS_MIN = 2000;
+const ROUND_TRIPS_PER_ATTEMPT = 10;
+
+/** The outage, and the retries that outlast it. */
+export function failoverConfiguration(deployment: Deployment, failover: Failover): Partial<SolutionConfiguration> {
+  const attemptMs = Math.max(ATTEMPT_MS_MIN, ROUND_TRIPS_PER_ATTEMPT * 2 * distancesOf(deployment).oneWayMs);
+  return { outage_ms: { min: failover.minMs, max: failover.maxMs }, retry: retrySettings(failover.maxMs, attemptMs) };
 }
 
 /** E.g. "0.9 s to 2 s". */

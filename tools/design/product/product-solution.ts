@@ -13,11 +13,10 @@ import { analyzeDeployment, type DeploymentAnalysis } from '../../analyze-quorum
 import { productUsesProtocol } from '../solution/answer.ts';
 import { distancesOf } from '../solution/distances.ts';
 import type { Plan } from '../solution/plan.ts';
-import { retrySettings } from '../solution/retry.ts';
 import { lossScenario } from '../solution/scenarios.ts';
 import type { ProductFindings } from './answer.ts';
 import { type Deployment, nativeSettingsOf } from './deployment-rules.ts';
-import { failoverOf, failoverScenario } from './failover.ts';
+import { failoverConfiguration, failoverOf, failoverScenario } from './failover.ts';
 import { dropsWrites, requiredModel } from './goals.ts';
 import { productNextCalls } from './next-calls.ts';
 import type { ProductDesign } from './search.ts';
@@ -44,10 +43,6 @@ export function runsDesignProtocol(problem: DistributedProblem, { group, layer }
   );
 }
 
-/** An attempt covers a new connection, the client's round trip and the commit, on a loaded server. */
-const ATTEMPT_MS_MIN = 2000;
-const ROUND_TRIPS_PER_ATTEMPT = 10;
-
 /** `generic` is the configuration of the generic design. */
 export function productFindings(
   problem: Deployment,
@@ -60,7 +55,6 @@ export function productFindings(
   const detected = failoverOf(deployment);
   const failover = sizes.failure_tolerance > 0 ? detected : undefined;
   const latency = writeLatencyOf(deployment, sizes.nodes, situation.replicas, design.met.includes('sites'));
-  const attemptMs = Math.max(ATTEMPT_MS_MIN, ROUND_TRIPS_PER_ATTEMPT * 2 * distancesOf(deployment).oneWayMs);
   const configuration = {
     ...sizes,
     ...(generic.election_timeout_min_ms !== undefined && detected?.timing),
@@ -68,9 +62,8 @@ export function productFindings(
       sites: deployment.sites,
       settings: nativeSettingsOf(deployment),
       write_latency_ms: latency && { min: latency.minMs, max: latency.maxMs },
-      outage_ms: failover && { min: failover.minMs, max: failover.maxMs },
-      retry: failover && retrySettings(failover.maxMs, attemptMs),
     }),
+    ...(failover && failoverConfiguration(deployment, failover)),
   };
   return { problem, design, situation, configuration, failover };
 }
