@@ -61,3 +61,7 @@ export function lengthOf(outage: Outage): number {
 export function formatSeconds(seconds: number): string {
   return `${seconds >= 10 ? Math.round(seconds) : Number(seconds.toPrecision(2))} s`;
 }
+
+/** How a write can fail during an outage. `timeout` is a hang, and `not_leader` includes a read-only error. */
+export const OUTAGE_ERRORS = ['connect_failure', 'connection_reset', 'timeout', 'unavailable', 'not_leader'] as const;
+export type OutageError = (typeof OUTAGE_ERRORS)[number];

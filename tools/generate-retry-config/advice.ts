@@ -129,6 +129,8 @@ export function budgetSteps(analysis: Analysis): string[] {
 /** Says how to get the retries that were omitted as unsafe, or how to omit them. After a problem, `limitNotes` warns. */
 function idempotencyNotes({ policy, configs, operation, choices }: Analysis, hasProblem: boolean): Text[] {
   const wantsMore = policy.hasDefaultErrors || policy.retryOn.some(mayHaveTakenEffect);
+  // The first sentence of the answer has this advice.
+  if (policy.outageMs !== undefined && !operation.keepsRequestedRetries) return [];
   if (operation.isIdempotent || policy.maxAttempts === 1 || !wantsMore || 'retry_on' in choices) return [];
   const retried = configs.length === 0 ? [policy.retryOn] : configs.map(({ retriedErrors }) => retriedErrors);
   const isRestricted = retried.some((errors) => !errors.some(mayHaveTakenEffect));

@@ -41,6 +41,7 @@ export function alternativesFor(problem: Problem, analysis: PolicyAnalysis): Ite
 const ALTERNATIVES: Readonly<Record<Problem, (analysis: PolicyAnalysis) => Iterable<Change>>> = {
   duplicates: () => [],
   missed_outage: outageSchedules,
+  unretried_outage: () => [],
   short_dedup_window: withinKeyWindow,
   slow_attempts: (analysis) => {
     const timeoutMs = neededTimeoutMs(analysis);

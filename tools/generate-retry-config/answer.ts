@@ -12,6 +12,7 @@ import type { Analysis, Finding } from './finding.ts';
 import { dedupWindowFindings, reliesOnKey } from './key-window.ts';
 import { hedgingFindings, herdFindings, layerFindings, overloadFindings, successFindings } from './load-findings.ts';
 import { outageFindings } from './outage.ts';
+import { lostWriteNotes } from './outage-errors.ts';
 import { describeFailingCall, describeSafety, describeSingleAttempt, nameSettings } from './overview.ts';
 import { PROBLEMS } from './problems.ts';
 import { deadlineFindings, slowAttemptFindings } from './timing-findings.ts';
@@ -45,7 +46,7 @@ export function answerOf(analysis: Analysis, findings: readonly Finding[]): Answ
       outcome: describeProblem(problem),
       facts: results.map((result) => text`With these settings, ${result}.`),
       remedy: text`No settings are returned. ${remedyOf(problem)}`,
-      conditions: further,
+      conditions: [...lostWriteNotes(analysis), ...further],
     };
   const { outcome, facts = [] } =
     problem === undefined ? answerWithoutProblem(analysis, results) : answerWithProblem(analysis, problem, results);
@@ -57,7 +58,13 @@ export function answerOf(analysis: Analysis, findings: readonly Finding[]): Answ
     facts: [...facts, ...chosen.facts],
     details: targetFacts(analysis),
     remedy,
-    conditions: [...further, ...chosen.conditions, ...conditions, ...limitNotes(analysis, problem !== undefined)],
+    conditions: [
+      ...lostWriteNotes(analysis),
+      ...further,
+      ...chosen.conditions,
+      ...conditions,
+      ...limitNotes(analysis, problem !== undefined),
+    ],
     ignored: unusedArguments(analysis.request, () =>
       ignoredWhen(!isWindowUsed, ['dedup_window_seconds'], 'no retry of these settings relies on an idempotency key'),
     ),

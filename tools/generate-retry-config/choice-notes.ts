@@ -12,6 +12,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
   many_clients: 'to spread the retries of the clients',
   duplicates: 'so that no retry repeats the operation',
   missed_outage: 'to outlast the outage',
+  unretried_outage: 'to outlast the outage',
   short_dedup_window: WITHIN_WINDOW,
   slow_attempts: 'because the default timeout is below the latency',
   multiplied_layers: 'because another layer already retries this call',

@@ -53,6 +53,7 @@ export interface Finding {
 export type Problem =
   | 'duplicates'
   | 'missed_outage'
+  | 'unretried_outage'
   | 'short_dedup_window'
   | 'slow_attempts'
   | 'multiplied_layers'

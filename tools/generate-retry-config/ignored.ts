@@ -31,6 +31,11 @@ export function ignoredRetryArguments(request: RetryRequest): IgnoredArgument[] 
       ['latency_ms'],
       'it is constant and within the timeout',
     ),
+    ...ignoredWhen(
+      request.outage_ms === undefined,
+      ['outage_errors', 'outage_loses_writes'],
+      text`${arg('outage_ms')} is not given`,
+    ),
     ...ignoredWhen(attempts === 1, RETRY_ARGUMENTS, text`${arg('max_attempts')} 1 allows no retry`),
     ...ignoredWhen(attempts === 2, ['multiplier'], text`${arg('max_attempts')} 2 has only one wait`),
     ...ignoredWhen(mode !== 'proportional', ['jitter'], text`it applies only to ${arg('jitter_mode')} proportional`),

@@ -11,6 +11,7 @@ import { createPrng } from '../../src/kernel/prng.ts';
 import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
 import type { Change, Finding, PolicyAnalysis } from './finding.ts';
 import { ATTEMPT_MS_MIN, LATE_MS, lastRetryOf, reliesOnKey } from './key-window.ts';
+import { outageErrorConditions, outagePromise } from './outage-errors.ts';
 import { analyzeIfValid, withChange } from './policy-analysis.ts';
 import { BACKOFF_ARGUMENTS } from './request.ts';
 import { DEADLINE_MS_MAX, MULTIPLIER_MAX, type RetryReport, type RetryRequest, retryRequestSchema } from './schema.ts';
@@ -216,16 +217,12 @@ export function outageFindings(analysis: PolicyAnalysis): Finding[] {
   const calls = isCertain
     ? 'a call still succeeds'
     : `at least ${formatPercent(1 - OUTAGE_MISS_RATE)} of calls still succeed`;
-  const retriesAll = clients.every(({ retriedErrors }) => retriedErrors.includes('unavailable'));
-  const failures = retriesAll ? ', even if each attempt fails at once' : ' in which the server refuses connections';
   const capacity =
     request.utilization === undefined
       ? ''
       : `, or ${formatPercent(Number((row.recovery_load * request.utilization).toPrecision(2)))} of its capacity`;
   return [
-    {
-      outcome: `${calls} after an outage of ${formatTime(request.outage_ms)}${failures}`,
-    },
+    outagePromise(analysis, calls, formatTime(request.outage_ms)),
     ...keyWindowResults(analysis, row.key_window_s).map((outcome) => ({ outcome })),
     {
       outcome: `at the recovery, the server gets about ${row.recovery_load} times its usual rate of requests${capacity}`,
@@ -256,6 +253,7 @@ export function outageConditions(analysis: PolicyAnalysis): Text[] {
       ? policy.retryBudget !== undefined
       : configs.some((each) => each.hasRetryBudget || each.underlying.sharesRetries);
   return present([
+    ...outageErrorConditions(analysis),
     isBudgeted
       ? 'The calls of a client share a limit on retries, so they give up sooner if many of them meet the outage.'
       : undefined,

@@ -74,12 +74,11 @@ function isDescribed({ isGiven }: Analysis): boolean {
 function duplicateConditions(analysis: Analysis): string[] {
   const { operation, configs, request, policy, isRepeatable, isGiven } = analysis;
   if (operation.isIdempotent) return [];
-  if (canRepeatEffect(analysis))
-    return [
-      request.dedup_window_seconds === undefined
-        ? 'the operation is idempotent'
-        : 'every attempt has the same idempotency key',
-    ];
+  if (canRepeatEffect(analysis)) {
+    if (request.dedup_window_seconds !== undefined) return ['every attempt has the same idempotency key'];
+    const reason = ' or has an idempotency key, because a write that fails during the outage may have taken effect';
+    return [`the operation is idempotent${policy.isWriteOutage ? reason : ''}`];
+  }
   const errors = retriedErrorList(analysis) || listErrors(policy.retryOn);
   const hasUnseenErrors = isDescribed(analysis) && !isGiven('retry_on') && !isRepeatable;
   return [

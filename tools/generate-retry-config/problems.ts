@@ -5,6 +5,7 @@ import type { PolicyAnalysis, Problem } from './finding.ts';
 import { isCallExtendable, isCallUnbounded, isWindowShort } from './key-window.ts';
 import { isContended, isOverloaded, isSynchronized, multipliesLayers } from './load-findings.ts';
 import { missesOutage } from './outage.ts';
+import { failsDuringOutage } from './outage-errors.ts';
 import { BACKOFF_ARGUMENTS } from './request.ts';
 import type { RetryRequest } from './schema.ts';
 import { falseTimeoutRate, isDeadlineShort, lacksExpectedTimeout } from './timing-findings.ts';
@@ -20,6 +21,7 @@ export const PROBLEMS: Readonly<Record<Problem, ProblemKind>> = {
   duplicates: { isPresent: repeatsEffect, acceptedWith: [] },
   missed_outage: { isPresent: missesOutage, acceptedWith: [] },
   short_dedup_window: { isPresent: isWindowShort, acceptedWith: [] },
+  unretried_outage: { isPresent: failsDuringOutage, acceptedWith: ['outage_ms'] },
   slow_attempts: {
     isPresent: (analysis) => falseTimeoutRate(analysis) !== undefined,
     acceptedWith: ['attempt_timeout_ms', 'deadline_ms'],

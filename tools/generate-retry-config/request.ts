@@ -16,6 +16,7 @@ import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import type { TargetOperation } from '../../src/engines/retry/targets/scope.ts';
 import { withClientDefaults } from '../../src/engines/retry/targets/target.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { OUTAGE_ERRORS } from '../../src/kernel/outage.ts';
 import type { RetryRequest } from './schema.ts';
 import { findTarget } from './target-configs.ts';
 
@@ -67,6 +68,7 @@ export function readRequest(
       attemptTimeoutMs: timeoutMs && Math.min(timeoutMs, request.deadline_ms ?? Infinity),
       deadlineMs: request.deadline_ms,
       outageMs: request.outage_ms,
+      isWriteOutage: namesAmbiguousErrors(request) || undefined,
       hedgeAfterMs: request.hedge_after_ms,
       retryBudget: ratio === undefined ? undefined : { ...DEFAULT_BUDGET, ratio },
     }),
@@ -80,11 +82,26 @@ export function readRequest(
 
 /**
  * Ambiguous errors are retried by default only if the operation is idempotent. A policy without a target also retries
- * them if the server checks a key; its answer states that condition.
+ * them if the server checks a key, and so does an operation of unknown idempotency if the outage has them. The answer
+ * states these conditions.
  */
 export function defaultErrors(request: RetryRequest, operation = readOperation(request)): readonly RetryableError[] {
   const hasKey = request.targets.length === 0 && request.dedup_window_seconds !== undefined;
-  return operation.isIdempotent || hasKey ? DEFAULT_POLICY.retryOn : SAFE_ERRORS;
+  const isRequested = operation.isIdempotencyUnknown && namesAmbiguousErrors(request);
+  return operation.isIdempotent || hasKey || isRequested ? DEFAULT_POLICY.retryOn : SAFE_ERRORS;
+}
+
+/** The errors that a call must survive. A leader that steps down can answer "not leader" to a write that then commits. */
+export function outageErrors({ outage_errors: errors }: RetryRequest): RetryableError[] {
+  return [...new Set((errors ?? OUTAGE_ERRORS).map((error) => (error === 'not_leader' ? 'unavailable' : error)))];
+}
+
+function namesAmbiguousErrors(request: RetryRequest): boolean {
+  return (
+    request.outage_ms !== undefined &&
+    request.outage_errors !== undefined &&
+    outageErrors(request).some(mayHaveTakenEffect)
+  );
 }
 
 /**
@@ -113,7 +130,9 @@ function readOperation(request: RetryRequest, hasAttempts = false): TargetOperat
     name,
     isIdempotent: idempotent ?? isIdempotentByName(name),
     isIdempotencyUnknown,
-    keepsRequestedRetries: retryOn?.some(mayHaveTakenEffect) === true || hedgeAfterMs !== undefined,
+    keepsRequestedRetries:
+      (retryOn?.some(mayHaveTakenEffect) ?? (isIdempotencyUnknown && namesAmbiguousErrors(request))) ||
+      hedgeAfterMs !== undefined,
     expectsRetries: isIdempotencyUnknown && hasAttempts,
   };
 }

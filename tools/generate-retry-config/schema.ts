@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { ALL_ERRORS, ATTEMPTS_MAX, DEFAULT_POLICY, JITTERS } from '../../src/engines/retry/policy.ts';
 import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import { CLIENTS_DEFAULT, UTILIZATION_DEFAULT } from '../../src/kernel/argument-defaults.ts';
+import { OUTAGE_ERRORS } from '../../src/kernel/outage.ts';
 import { chartRequestFields, chartResultFields } from '../../src/runtime/schemas/chart-fields.ts';
 import {
   nextCallsField,
@@ -56,6 +57,15 @@ export const retryRequestSchema = z.strictObject({
   attempt_timeout_ms: terse(positiveMs.optional().describe('Per attempt.')),
   deadline_ms: terse(z.number().min(0.001).max(DEADLINE_MS_MAX).optional().describe('Per call.')),
   outage_ms: z.number().min(1).max(DAY_MS).optional().describe('Outage to outlast.'),
+  outage_errors: terse(
+    z
+      .array(z.enum(OUTAGE_ERRORS))
+      .min(1)
+      .max(OUTAGE_ERRORS.length)
+      .optional()
+      .describe('How writes fail during the outage; by default in any of these ways.'),
+  ),
+  outage_loses_writes: terse(z.boolean().optional().describe('The outage can lose acknowledged writes.')),
   retry_budget: z.number().min(0.001).max(1).optional().describe('Retries per success.'),
   hedge_after_ms: terse(positiveMs.optional().describe('Second request.')),
   retry_on: terse(z.array(z.enum(ALL_ERRORS)).min(1).max(ALL_ERRORS.length).optional().describe('Errors to retry.')),

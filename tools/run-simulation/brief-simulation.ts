@@ -23,6 +23,7 @@ export function briefSimulation(
   return {
     names: result.names,
     outages: result.outages?.slice(0, OUTAGES_MAX),
+    write_outage: result.write_outage,
     calibrated_on: result.calibrated_on,
     given: result.given && briefGiven(result.given, states),
     ...(isAboutRuns && {

@@ -4,6 +4,7 @@
  */
 
 import { replicationPremises, resolveProduct } from '../../src/catalog/products/catalog.ts';
+import { outageRetryCalls } from '../../src/deployment/write-outage.ts';
 import { shrinkRun } from '../../src/engines/simulator/counterexample.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
@@ -19,7 +20,6 @@ import { defined } from '../../src/kernel/defined.ts';
 import { text } from '../../src/kernel/text.ts';
 import { declined } from '../../src/kernel/verdict.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
-import { outageRetryCalls } from '../generate-retry-config/outage-call.ts';
 import { simulationAnswer } from './answer.ts';
 import { counterexampleFields } from './counterexample.ts';
 import { displayedRun } from './displayed-run.ts';
@@ -30,7 +30,7 @@ import { describeGivenStates } from './given-states.ts';
 import { countFinished, evaluateProperties, isIncomplete, safetyOf, withhold } from './invariants.ts';
 import { metricsFields } from './metrics.ts';
 import { simulationNextCalls } from './next-calls.ts';
-import { findCalibration, longestOutageMs, reportedOutages } from './outages.ts';
+import { findCalibration, reportedOutages, simulatedWriteOutage } from './outages.ts';
 import { productFindings } from './product-findings.ts';
 import { productGaps, simulationModelOf } from './product-gaps.ts';
 import { type RenderedRun, renderRun } from './render-run.ts';
@@ -95,6 +95,7 @@ function reportOf(
   const outages = reportedOutages(findings)?.map(({ source: _source, ...outage }) =>
     settingsGiven(findings).isMet ? outage : { ...outage, lost_writes: 'possible' as const },
   );
+  const outage = simulatedWriteOutage(outages ?? [], findings, input.failover);
   const verdict = simulationVerdict(findings, (unmet) => simulationAnswer(findings, gaps, unmet, input));
   return {
     ...verdict,
@@ -108,6 +109,7 @@ function reportOf(
     ...defined({
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
       outages,
+      write_outage: outage,
       calibrated_on: findings.calibration?.release,
       given: describeGivenStates(prepared),
       premises: premisesOf(findings),
@@ -118,7 +120,7 @@ function reportOf(
     references: simulationReferences(prepared),
     next_calls: [
       // The advice replaces a planned operation that loses writes, and has another outage.
-      ...outageRetryCalls(longestOutageMs((outages ?? []).filter((each) => !each.planned || each.lost_writes === 0))),
+      ...(outages?.every((each) => each.planned && each.lost_writes !== 0) ? [] : outageRetryCalls(outage)),
       ...simulationNextCalls(findings, input, context.repeatCall),
     ],
   };

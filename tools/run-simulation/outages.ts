@@ -1,6 +1,8 @@
 /** Converts the measured outages to result records, and decides whether their lengths apply to the named product. */
 import { CALIBRATIONS, type Calibration } from '../../src/catalog/products/calibration.ts';
+import type { OutageRange } from '../../src/catalog/products/leader-outage.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
+import { writeOutage } from '../../src/deployment/write-outage.ts';
 import type { NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
@@ -11,6 +13,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { Fact } from '../../src/kernel/fact.ts';
 import { type Outage, type OutageTrigger, worstFirst } from '../../src/kernel/outage.ts';
 import type { DiagramOutage } from '../../src/render/diagrams/outage-bands.ts';
+import type { WriteOutage } from '../../src/runtime/schemas/outage.ts';
 import type { Findings } from './findings.ts';
 
 export interface ReportedOutage extends Outage {
@@ -106,12 +109,27 @@ export function reportedOutages(findings: Findings): ReportedOutage[] | undefine
   return outages.map(withoutTimes);
 }
 
-/** Over all runs. It is 0 if the outages have no length, and infinite if writes never resumed. */
-export function longestOutageMs(outages: readonly Outage[]): number {
-  return Math.max(
-    0,
-    ...outages.map(({ ongoing, max_length_s: seconds = 0 }) => (ongoing ? Infinity : Math.round(1000 * seconds))),
-  );
+/** Covers all outages of all runs. Clients cannot choose how a leader fails, so it also covers the product's `failover`. */
+export function simulatedWriteOutage(
+  outages: readonly Omit<ReportedOutage, 'source'>[],
+  findings: Findings,
+  failover: OutageRange | undefined,
+): WriteOutage | undefined {
+  if (outages.length === 0) return undefined;
+  const { calibration, prepared, metrics } = findings;
+  const mayLose = (metrics.lostWrites?.count ?? 0) > 0 || outages.some((each) => each.lost_writes !== 0);
+  const lengthsMs = outages
+    .flatMap((each) => [each.min_length_s, each.max_length_s])
+    .map((s) => Math.round(1000 * (s ?? Infinity)));
+  const bounds = outages.some((each) => each.leader_lost && !each.planned) ? failover : undefined;
+  const minMs = Math.min(...lengthsMs, bounds?.minMs ?? Infinity);
+  const maxMs = Math.max(Math.max(...lengthsMs) + (calibration?.overheadMs ?? 0), bounds?.maxMs ?? 0);
+  return writeOutage({
+    range: maxMs === Infinity ? undefined : { minMs, maxMs },
+    lostWrites: mayLose ? 'possible' : hasTimes(findings) ? 'none' : 'unknown',
+    calibration,
+    roundTripMs: 2 * prepared.request.network.oneWayMs,
+  });
 }
 
 /** The count of repetitions depends on the timeouts too. */

@@ -1,6 +1,8 @@
 /** Runs a product with its own timeouts, given or default. */
 
+import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
 import { findProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
+import { failoverRange } from '../../src/catalog/products/leader-outage.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { settingSections } from '../../src/catalog/products/setting-sections.ts';
@@ -71,7 +73,12 @@ export function translateTimeouts({
   const rules = violated.map((rule) => ruleText(elections, rule)).join('. ');
   const harmlessBecause = 'only the time to detect a failure is simulated';
   return {
-    change: { settings: withTimeouts(model.protocol, translated, others) },
+    change: {
+      settings: withTimeouts(model.protocol, translated, others),
+      ...(!Object.keys(translated).some((name) => name in others) && {
+        failover: failoverRange(elections, fitted, 0, CALIBRATIONS[product.id]),
+      }),
+    },
     conditions: overridden.length === 0 ? [] : [`${formatList(overridden)} took priority over ${formatList(names)}.`],
     ignored: unread.length === 0 ? [] : [{ what: `${formatList(unread)} had no effect`, harmlessBecause }],
     ...(violated.length > 0 && {

@@ -1,6 +1,7 @@
 /** The input and output schemas of `run_simulation`. */
 
 import * as z from 'zod';
+import type { OutageRange } from '../../src/catalog/products/leader-outage.ts';
 import type { Answered, Verdict, WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   adviceFields,
@@ -14,7 +15,7 @@ import {
   verdictSchema,
 } from '../../src/runtime/schemas/common-fields.ts';
 import { omittedIfEmpty } from '../../src/runtime/schemas/omitted-if-empty.ts';
-import { outageSchema } from '../../src/runtime/schemas/outage.ts';
+import { outageSchema, writeOutageSchema } from '../../src/runtime/schemas/outage.ts';
 import { downField, productSettingsSchema, sitesField, systemField } from '../../src/runtime/schemas/system.ts';
 import { listedAs, terse } from '../../src/runtime/schemas/unlisted.ts';
 
@@ -289,6 +290,7 @@ export const simulationReportSchema = z.object({
     )
     .optional()
     .describe('The write outage of each fault, worst first, with its median and range. Absent for random faults.'),
+  write_outage: writeOutageSchema.optional(),
   calibrated_on: z
     .string()
     .optional()
@@ -390,6 +392,8 @@ export type SimulationNames = Answered<Pick<z.input<typeof simulationResultSchem
 export type SimulationToolRequest = z.output<typeof simulationRequestSchema> & {
   /** Set by an input rule: the decisive settings that the given configuration lacks, such as `acks`. */
   readonly missingSettings?: readonly string[];
+  /** Set by an input rule: the failover that the product's timeouts allow, with a killed or a frozen leader. */
+  readonly failover?: OutageRange;
   /** Set by an input rule: the other named scenarios that the given name can mean. */
   readonly otherScenarios?: readonly string[];
   /** Set by an input rule: the given name does not say that the crashed nodes return. */

@@ -122,7 +122,7 @@ export const solveProblem = defineTool({
   brief: (solution) => ({
     ...briefSolution(solution),
     claims: solution.claims,
-    ...defined({ specification: solution.specification }),
+    ...defined({ write_outage: solution.write_outage, specification: solution.specification }),
   }),
 });
 

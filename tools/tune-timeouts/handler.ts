@@ -6,7 +6,9 @@
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { CALIBRATIONS, calibratedProductOf } from '../../src/catalog/products/calibration.ts';
 import { findProduct, resolveProduct } from '../../src/catalog/products/catalog.ts';
+import { failoverRange } from '../../src/catalog/products/leader-outage.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
+import { outageRetryCalls, writeOutage } from '../../src/deployment/write-outage.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import type { TimedWindow } from '../../src/engines/elections/failover-window.ts';
 import { falseSuspicionProbability } from '../../src/engines/elections/failure-detectors.ts';
@@ -32,7 +34,7 @@ import { arg, spellText, type Text, text } from '../../src/kernel/text.ts';
 import { type WithOptionalVerdict, withShortfall } from '../../src/kernel/verdict.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import type { Evidence, NextCall } from '../../src/runtime/schemas/common-fields.ts';
-import { outageRetryCalls } from '../generate-retry-config/outage-call.ts';
+import type { WriteOutage } from '../../src/runtime/schemas/outage.ts';
 import { answerOf, diskNotes, NEGLIGIBLE_PER_DAY, otherCauseNotes } from './answer.ts';
 import { failoverChart, falseElectionChart } from './charts.ts';
 import { timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
@@ -91,11 +93,13 @@ function modeledReport(
   const difference = judgeDifference(request, tuned);
   const answer = answerOf({ system, request, tuned, trips, failover, pauseNote, hasMedian, ...judged });
   const shortfall = isUndecided ? 'unknown' : judged.isViolated ? 'violated' : undefined;
+  const outage = outageOf(system, tuned, trips);
   const report = {
     ...withShortfall(answer, shortfall, { basis: 'sampled', exercised: { timeouts: 1 } }),
     recommended: recommendedRow(system, recommendation),
     config: { file: system.config.file, content: configOf(system, recommendation.timeouts) + configLine },
     failover_ms: failover.percentiles,
+    write_outage: outage,
     failover_windows: failover.windows.map(windowRow),
     ...defined({ split_vote_rate: splitRate === undefined ? undefined : rounded(splitRate) }),
     false_election_rate: falseRate < NEGLIGIBLE_PER_DAY ? 0 : Number(falseRate.toPrecision(2)),
@@ -123,7 +127,7 @@ function modeledReport(
     next_calls: [
       ...otherTimeoutCalls(system.id),
       ...simulationCalls(system, request, recommendation, isNetworkMeasured ? trips : undefined),
-      ...outageRetryCalls(Math.max(failover.percentiles.max, failover.windows[0]?.maxMs ?? 0)),
+      ...outageRetryCalls(outage, failover.percentiles.max),
     ],
   };
   const details = assumptionsOf(system, request, trips);
@@ -133,6 +137,13 @@ function modeledReport(
     details,
     nextSteps: nextStepsOf(request),
   });
+}
+
+/** The timeouts do not decide whether writes are lost. */
+function outageOf(system: ProductFacet<'elections'>, { settings }: TunedTimeouts, trips: RoundTrips): WriteOutage {
+  const calibration = CALIBRATIONS[calibratedProductOf(system.id) ?? ''];
+  const range = failoverRange(system, settings, trips.medianMs, calibration);
+  return writeOutage({ range, lostWrites: 'unknown', calibration, roundTripMs: trips.medianMs });
 }
 
 function premisesOf(system: ProductFacet<'elections'>): Fact[] {

@@ -10,6 +10,7 @@ import {
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
+import { writeOutageSchema } from '../../src/runtime/schemas/outage.ts';
 import { productSettingsSchema } from '../../src/runtime/schemas/system.ts';
 import { terse } from '../../src/runtime/schemas/unlisted.ts';
 
@@ -127,6 +128,7 @@ const modeledReportSchema = z.object({
       mean: duration.describe('Mean.'),
     })
     .describe('Time from a leader crash to the next leader, in ms.'),
+  write_outage: writeOutageSchema,
   failover_windows: z
     .array(windowSchema)
     .describe('Breakdown of a failover; the first window is the downtime that clients see.'),
@@ -175,6 +177,7 @@ const MODELED_FIELDS = {
   recommended: true,
   config: true,
   failover_ms: true,
+  write_outage: true,
   failover_windows: true,
   false_election_rate: true,
   failure_detector: true,

@@ -34,10 +34,11 @@ export const tuneTimeouts = defineTool({
     },
     { title: 'An unknown system', input: { system: 'ectd', rtt_ms: 1 }, fails: 'input/invalid' },
   ],
-  brief: ({ recommended, config, failover_ms, split_vote_rate, lease, warnings, next_calls }) => ({
+  brief: ({ recommended, config, failover_ms, write_outage, split_vote_rate, lease, warnings, next_calls }) => ({
     recommended,
     config,
     failover_ms,
+    write_outage,
     split_vote_rate,
     lease,
     warnings,

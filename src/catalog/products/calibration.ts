@@ -6,6 +6,7 @@
 import type { FaultTrait } from '../../engines/simulator/faults/fault-traits.ts';
 import type { FaultClass } from '../../engines/simulator/outages/fault-class.ts';
 import { type Fact, fact } from '../../kernel/fact.ts';
+import type { OutageError } from '../../kernel/outage.ts';
 
 export interface Calibration {
   readonly release: string;
@@ -20,6 +21,8 @@ export interface Calibration {
   readonly requires: Readonly<Record<string, string>>;
   /** The source of those mechanisms. */
   readonly premise: Fact;
+  /** How writes to any server failed during a real failover. `npm run e2e -- failover-retries` records them. */
+  readonly clientErrors?: Readonly<Record<'killed' | 'frozen', readonly OutageError[]>> & { readonly source: Fact };
   /** How the product behaves in a planned failover. */
   readonly planned: PlannedFailover;
   /** The product also moves its leader without a fault, so no answer may say that the leader stays. */

@@ -43,6 +43,13 @@ export function outageBounds(
   };
 }
 
+/** `outageBounds` if the coordinator fails with the leader, as it does on a shared host or site. */
+export function failoverRange(...inputs: Parameters<typeof outageBounds>): OutageRange {
+  const [, , roundTripMs, calibration] = inputs;
+  const { minMs, maxMs } = outageBounds(...inputs);
+  return { minMs: Math.floor(minMs), maxMs: Math.ceil(maxMs + coordinatorDelayMs(calibration, roundTripMs)) };
+}
+
 /** The most that an outage grows if the coordinator loses its own leader at the same time, with its default timeouts. */
 export function coordinatorDelayMs(calibration: Calibration | undefined, roundTripMs: number): number {
   const { coordinator } = calibration ?? {};

@@ -44,6 +44,8 @@ export interface RetryPolicy {
   readonly hedgeAfterMs?: number;
   /** The retries must outlast an outage of this length, so a target lifts the limits that would end them sooner. */
   readonly outageMs?: number;
+  /** The caller named the errors of that outage, so the retries are for a write, whatever its HTTP method. */
+  readonly isWriteOutage?: boolean;
   /** The retryable errors, under generic names that each target translates. */
   readonly retryOn: readonly RetryableError[];
 }

@@ -1,7 +1,8 @@
-/** The result schema of an `Outage`. A tool extends it with its own evidence. */
+/** The result schemas of outages. */
 import * as z from 'zod';
-import { OUTAGE_TRIGGERS } from '../../kernel/outage.ts';
+import { OUTAGE_ERRORS, OUTAGE_TRIGGERS } from '../../kernel/outage.ts';
 
+/** One `Outage` of a run or a log. A tool extends it with its own evidence. */
 export const outageSchema = z.object({
   start_s: z.number().describe('Seconds since the start of the run, or since the first log line.'),
   started_at: z.string().optional().describe('The start in ISO 8601.'),
@@ -18,3 +19,23 @@ export const outageSchema = z.object({
     .optional()
     .describe('The number of acknowledged writes that were lost, or "possible".'),
 });
+
+const errors = z.array(z.enum(OUTAGE_ERRORS)).max(OUTAGE_ERRORS.length);
+
+export const writeOutageSchema = z
+  .object({
+    min_ms: z.int().min(0).optional().describe('The shortest time without writes.'),
+    max_ms: z.int().min(0).optional().describe('The longest; absent if it is unknown, or if writes do not resume.'),
+    lost_writes: z.enum(['none', 'possible', 'unknown']).describe('Whether acknowledged writes are lost.'),
+    client_errors: z
+      .object({
+        killed: errors.describe('If the process of the leader dies.'),
+        frozen: errors.describe('If the leader stops responding.'),
+        source: z.string().max(2_000).describe('The address of the source, or "assumed" if every error is listed.'),
+      })
+      .describe('How writes fail meanwhile. timeout is a hang, and not_leader includes a read-only error.'),
+    attempt_timeout_ms: z.int().min(1).describe('A client timeout that ends a hang, but not a normal write.'),
+  })
+  .describe('The outage as clients experience it. The range of a failover covers a killed and a frozen leader.');
+
+export type WriteOutage = z.output<typeof writeOutageSchema>;

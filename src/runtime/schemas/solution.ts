@@ -14,6 +14,7 @@ import {
   verdictSchema,
 } from './common-fields.ts';
 import { handoffSchema } from './handoff.ts';
+import { writeOutageSchema } from './outage.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
 import { unlisted } from './unlisted.ts';
 
@@ -77,7 +78,7 @@ const configurationSchema = z.object({
     })
     .optional()
     .describe(
-      'Client retries for idempotent writes, which outlast two failovers in a row; absent if those are not modeled.',
+      'Client retries of idempotent writes after any error of a failover. They outlast two failovers in a row; absent if those are not modeled.',
     ),
 });
 
@@ -94,6 +95,7 @@ export const solutionSchema = z.object({
     )
     .describe('Effect of each failure, and how the system recovers.'),
   configuration: configurationSchema.optional().describe('Settings; absent if the named product is not modeled.'),
+  write_outage: writeOutageSchema.optional(),
   claims: z.array(claimSchema).describe('Claims of the design, in the form that review_solution checks.'),
   alternatives: z
     .array(
@@ -212,6 +214,7 @@ export const proposedSolutionSchema = z.strictObject({
   premises: passthroughField(unreadPremises, 'Premises; not reviewed.'),
   next_calls: passthroughField(unreadCalls, 'Suggested calls; not reviewed.'),
   reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
+  write_outage: passthroughField(writeOutageSchema, 'Outage; not reviewed.'),
   handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
   cluster_svg: unlisted(clusterPictureFields.cluster_svg),
   page_html: unlisted(clusterPictureFields.page_html),

@@ -1,18 +1,22 @@
 /** The write outage of a product after the loss of its leader or of the leader's site, from the deployment's timeouts. */
 import { CALIBRATIONS, type Calibration } from '../../../src/catalog/products/calibration.ts';
 import { findProduct, resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
-import { coordinatorDelayMs, type OutageRange, outageBounds } from '../../../src/catalog/products/leader-outage.ts';
-import { explainLoss } from '../../../src/catalog/products/outage-causes.ts';
+import { failoverRange, type OutageRange } from '../../../src/catalog/products/leader-outage.ts';
+import { type Explanation, explainLoss } from '../../../src/catalog/products/outage-causes.ts';
+import { writeOutage } from '../../../src/deployment/write-outage.ts';
 import { type FittedSettings, fitSettings } from '../../../src/engines/elections/fitted-settings.ts';
 import { timingOf } from '../../../src/engines/elections/tune.ts';
 import { stringifySettings } from '../../../src/engines/protocols/settings.ts';
 import { formatSeconds } from '../../../src/kernel/outage.ts';
+import type { WriteOutage } from '../../../src/runtime/schemas/outage.ts';
 import type { DistributedSolution, SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
 import { detectorOf } from '../../tune-timeouts/scope.ts';
 import { settingValuesIn } from '../../tune-timeouts/settings.ts';
 import { distancesOf } from '../solution/distances.ts';
 import { retrySettings } from '../solution/retry.ts';
 import type { Deployment } from './deployment-rules.ts';
+import { dropsWrites } from './goals.ts';
+import type { ProductDesign } from './search.ts';
 
 export interface Failover extends OutageRange {
   readonly calibration: Calibration | undefined;
@@ -30,11 +34,9 @@ export function failoverOf(deployment: Deployment): Failover | undefined {
   const settings = fitSettings(detector, 1, settingValuesIn(detector, deployment.timeouts ?? {}));
   const calibration = CALIBRATIONS[id];
   const roundTripMs = 2 * distancesOf(deployment).oneWayMs;
-  const { minMs, maxMs } = outageBounds(detector, settings, roundTripMs, calibration);
   const { timeoutMinMs, timeoutMaxMs, heartbeatMs } = timingOf(detector, settings);
   return {
-    minMs: Math.floor(minMs),
-    maxMs: Math.ceil(maxMs + coordinatorDelayMs(calibration, roundTripMs)),
+    ...failoverRange(detector, settings, roundTripMs, calibration),
     calibration,
     timing: {
       election_timeout_min_ms: Math.round(timeoutMinMs),
@@ -45,14 +47,31 @@ export function failoverOf(deployment: Deployment): Failover | undefined {
   };
 }
 
-/** An attempt covers a new connection, the client's round trip and the commit, on a loaded server. */
-const ATTEMPT_MS_MIN = 2000;
-const ROUND_TRIPS_PER_ATTEMPT = 10;
+export function designOutage(
+  { deployment, met, unmet }: ProductDesign,
+  failover: Failover,
+  nodes: number,
+): WriteOutage {
+  const mayLose = lossOf({ ...deployment, nodes }) !== undefined || dropsWrites(deployment);
+  const isKept = met.includes('writes') && !unmet.includes('sites');
+  return writeOutage({
+    range: failover,
+    lostWrites: mayLose ? 'possible' : isKept ? 'none' : 'unknown',
+    calibration: failover.calibration,
+    roundTripMs: 2 * distancesOf(deployment).oneWayMs,
+  });
+}
 
-/** The outage, and the retries that outlast it. */
-export function failoverConfiguration(deployment: Deployment, failover: Failover): Partial<SolutionConfiguration> {
-  const attemptMs = Math.max(ATTEMPT_MS_MIN, ROUND_TRIPS_PER_ATTEMPT * 2 * distancesOf(deployment).oneWayMs);
-  return { outage_ms: { min: failover.minMs, max: failover.maxMs }, retry: retrySettings(failover.maxMs, attemptMs) };
+/** The length of the outage, and the retries that outlast it. */
+export function failoverConfiguration(outage: WriteOutage): Partial<SolutionConfiguration> {
+  const { min_ms: min = 0, max_ms: max = 0 } = outage;
+  return { outage_ms: { min, max }, retry: retrySettings(max, outage.attempt_timeout_ms) };
+}
+
+function lossOf({ system = '', settings, nodes }: Deployment & { readonly nodes: number }): Explanation | undefined {
+  const product = resolveProduct(system, 'replication');
+  const model = product.simulation?.(settingsOf(product, settings), nodes);
+  return model && explainLoss(product.id, stringifySettings(model.settings));
 }
 
 /** E.g. "0.9 s to 2 s". */
@@ -67,13 +86,10 @@ export function failoverScenario(
   failover: Failover,
   subject: string,
 ): DistributedSolution['failure_scenarios'][number] {
-  const { system = '', settings, nodes } = deployment;
-  const product = resolveProduct(system, 'replication');
   const { calibration } = failover;
   const basis =
     calibration === undefined ? 'from its timeouts, not calibrated' : `calibrated on ${calibration.release}`;
-  const model = product.simulation?.(settingsOf(product, settings), nodes);
-  const loss = model && explainLoss(product.id, stringifySettings(model.settings));
+  const loss = lossOf(deployment);
   return {
     scenario: `${subject} fails`,
     behavior: [

@@ -1,12 +1,13 @@
 /** The calls that check a product's design. Each has as much of the deployment as its tool takes. */
 import { CALIBRATIONS } from '../../../src/catalog/products/calibration.ts';
 import { resolveProduct } from '../../../src/catalog/products/catalog.ts';
+import { outageRetryCalls } from '../../../src/deployment/write-outage.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import type { NextCall } from '../../../src/runtime/schemas/common-fields.ts';
+import type { WriteOutage } from '../../../src/runtime/schemas/outage.ts';
 import type { SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
 import { detectorOf } from '../../tune-timeouts/scope.ts';
 import { distancesOf } from '../solution/distances.ts';
-import { retryArguments } from '../solution/retry.ts';
 import { nativeSettingsOf } from './deployment-rules.ts';
 import { failuresOf, quorumRequirements } from './goals.ts';
 import type { ProductDesign } from './search.ts';
@@ -16,7 +17,8 @@ const GROUP_NODES_MAX = 9;
 
 export function productNextCalls(
   { deployment, met }: ProductDesign,
-  { nodes, replicas = nodes, retry, outage_ms: outage }: SolutionConfiguration,
+  { nodes, replicas = nodes }: SolutionConfiguration,
+  outage: WriteOutage | undefined,
 ): NextCall[] {
   const { system = '', sites, down, timeouts = {}, network_assumptions: network } = deployment;
   const { id } = resolveProduct(system, 'replication');
@@ -47,12 +49,7 @@ export function productNextCalls(
       tool: 'run_simulation',
       arguments: { ...cluster, ...size('nodes'), ...failure },
     },
-    retry !== undefined &&
-      outage !== undefined && {
-        purpose: 'The retries for your client library, which you name in targets',
-        tool: 'generate_retry_config',
-        arguments: retryArguments(outage.max, retry.attempt_timeout_ms),
-      },
+    ...outageRetryCalls(outage),
   ];
   return calls.filter((each) => each !== false);
 }

@@ -16,7 +16,7 @@ import type { Plan } from '../solution/plan.ts';
 import { lossScenario } from '../solution/scenarios.ts';
 import type { ProductFindings } from './answer.ts';
 import { type Deployment, nativeSettingsOf } from './deployment-rules.ts';
-import { failoverConfiguration, failoverOf, failoverScenario } from './failover.ts';
+import { designOutage, failoverConfiguration, failoverOf, failoverScenario } from './failover.ts';
 import { dropsWrites, requiredModel } from './goals.ts';
 import { productNextCalls } from './next-calls.ts';
 import type { ProductDesign } from './search.ts';
@@ -63,7 +63,7 @@ export function productFindings(
       settings: nativeSettingsOf(deployment),
       write_latency_ms: latency && { min: latency.minMs, max: latency.maxMs },
     }),
-    ...(failover && failoverConfiguration(deployment, failover)),
+    ...(failover && failoverConfiguration(designOutage(design, failover, sizes.nodes))),
   };
   return { problem, design, situation, configuration, failover };
 }
@@ -78,6 +78,7 @@ export function productSolution(generic: GenericSolution, plan: Plan, findings: 
   const isMatch = matchesDesign(problem, plan, situation);
   const performance = isMatch ? generic.performance_characteristics : unmodeledPerformance(title);
   const claims: Claim[] = isMatch ? generic.claims : [{ kind: 'survives_failures', failures }];
+  const outage = failover && designOutage(design, failover, configuration.nodes);
   const rule = `the replication rule of ${title}`;
   return {
     ...generic,
@@ -111,7 +112,8 @@ export function productSolution(generic: GenericSolution, plan: Plan, findings: 
         : [failoverScenario(problem, failover, design.met.includes('sites') ? 'The leader’s site' : 'The leader')]),
     ],
     premises: withRelease(facts, product.versions),
-    next_calls: productNextCalls(design, configuration),
+    ...defined({ write_outage: outage }),
+    next_calls: productNextCalls(design, configuration, outage),
   };
 }
 

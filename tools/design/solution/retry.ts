@@ -1,5 +1,6 @@
 /** The client retry settings of a design: those that `generate_retry_config` chooses for its outage. */
 
+import { FAILOVERS } from '../../../src/deployment/write-outage.ts';
 import { scheduleOf } from '../../../src/engines/retry/schedule.ts';
 import { DAY_MS } from '../../../src/engines/retry/targets/durations.ts';
 import { createPrng } from '../../../src/kernel/prng.ts';
@@ -13,22 +14,12 @@ export type RetrySettings = NonNullable<SolutionConfiguration['retry']>;
 /** A duplicate request within this window gets the response to the original request. */
 export const DEDUPLICATION_WINDOW_MS = 300_000;
 
-/** An election can fail, and the next one takes as long again. */
-const FAILOVERS = 2;
-
-export function retryArguments(
-  failoverMs: Milliseconds,
-  attemptTimeoutMs: Milliseconds,
-): { idempotent: true; outage_ms: number; attempt_timeout_ms: number } {
-  return {
+export function retrySettings(failoverMs: Milliseconds, attemptTimeoutMs: Milliseconds): RetrySettings {
+  const given = {
     idempotent: true,
     outage_ms: Math.min(DAY_MS, FAILOVERS * failoverMs),
     attempt_timeout_ms: attemptTimeoutMs,
   };
-}
-
-export function retrySettings(failoverMs: Milliseconds, attemptTimeoutMs: Milliseconds): RetrySettings {
-  const given = retryArguments(failoverMs, attemptTimeoutMs);
   const { policy } = choosePolicy({ ...retryRequestSchema.parse({}), ...given }, Object.keys(given));
   return {
     max_attempts: policy.maxAttempts,

@@ -58,11 +58,14 @@ export function unrestrictedScope(calls: string, remedy: Text = 'use them only f
   return { kind: 'unrestricted', calls, remedy };
 }
 
-/** For an HTTP client. If the operation names no method, the scope has every method for which the retries are safe. */
-export function methodScope(operation: string, { retryOn }: RetryPolicy): MethodScope {
+/** For an HTTP client. If the operation names no method, the scope has those that are safe to retry, or all for a write. */
+export function methodScope(operation: string, { retryOn, isWriteOutage }: RetryPolicy): MethodScope {
   const method = grpcPathOf(operation) === undefined ? httpMethodOf(operation) : 'POST';
   if (method !== undefined) return { kind: 'methods', methods: [method] };
-  return { kind: 'methods', methods: retryOn.some(mayHaveTakenEffect) ? IDEMPOTENT_METHODS : HTTP_METHODS };
+  return {
+    kind: 'methods',
+    methods: retryOn.some(mayHaveTakenEffect) && !isWriteOutage ? IDEMPOTENT_METHODS : HTTP_METHODS,
+  };
 }
 
 /** For an HTTP client that sees the path: a retry that can repeat a POST or PATCH must not reach another one. */
