@@ -23,3 +23,14 @@ export function roundSignificantDeep<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, roundSignificantDeep(child)])) as Value;
 }
+
+/** Two significant digits, in whole milliseconds. */
+export function roundUp(ms: number): number {
+  const unit = 10 ** Math.max(0, Math.floor(Math.log10(ms)) - 1);
+  return Math.ceil(ms / unit) * unit;
+}
+
+export function roundDown(ms: number): number {
+  const unit = 10 ** Math.max(0, Math.floor(Math.log10(Math.max(1, ms))) - 1);
+  return Math.floor(ms / unit) * unit;
+}

@@ -4,13 +4,14 @@
  */
 
 import { ATTEMPTS_MAX, DEFAULT_POLICY, SAFE_ERRORS } from '../../src/engines/retry/policy.ts';
+import { roundDown } from '../../src/kernel/rounding.ts';
 import { CAPACITY_PER_SECOND } from './effects.ts';
 import type { Change, PolicyAnalysis, Problem } from './finding.ts';
 import { ATTEMPT_MS_MIN, callLimitMs, timeoutInWindowMs } from './key-window.ts';
 import { outageDeadlineMs, outageSchedules } from './outage.ts';
 import { startedAttempts } from './policy-analysis.ts';
 import { BACKOFF_ARGUMENTS, DEFAULT_BUDGET } from './request.ts';
-import { fittingTimeoutMs, neededDeadlineMs, neededTimeoutMs, roundDown } from './timing-findings.ts';
+import { fittingTimeoutMs, neededDeadlineMs, neededTimeoutMs } from './timing-findings.ts';
 
 const NO_RETRIES: Change = { max_attempts: 1 };
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import { roundDown, roundUp } from '../../src/kernel/rounding.ts';
 import { isSynchronized } from './load-findings.ts';
 import { outageDeadlineMs } from './outage.ts';
 import { analyzePolicy } from './policy-analysis.ts';
 import { retryRequestSchema } from './schema.ts';
-import { roundDown, roundUp } from './timing-findings.ts';
 
 const analyze = (input: object) => analyzePolicy(retryRequestSchema.parse({ idempotent: true, ...input }));
 

@@ -22,7 +22,7 @@ function unretriedErrors({ request, policy, configs }: PolicyAnalysis): Retryabl
   return request.outage_ms === undefined ? [] : outageErrors(request).filter((error) => !isRetried(error));
 }
 
-function lacksKey({ isRepeatable, hasKey, operation }: PolicyAnalysis): boolean {
+export function lacksKey({ isRepeatable, hasKey, operation }: PolicyAnalysis): boolean {
   return !isRepeatable && !hasKey && !operation.keepsRequestedRetries;
 }
 
@@ -71,12 +71,13 @@ function unretriedFinding(analysis: PolicyAnalysis, errors: readonly RetryableEr
 }
 
 /** What the settings leave to the client. */
-export function outageErrorConditions({ request, configs }: PolicyAnalysis): Text[] {
-  const { outage_errors: errors = [] } = request;
+export function outageErrorConditions(analysis: PolicyAnalysis): Text[] {
+  const { request, configs } = analysis;
+  const errors = failsDuringOutage(analysis) ? [] : (request.outage_errors ?? []);
   // A client that deduplicates also speaks the protocol of its servers.
   if (configs.length > 0 && configs.every(({ deduplicatesRetries }) => deduplicatesRetries)) return [];
   return present([
-    errors.includes('timeout') ? 'A retry must be able to reach another server than the one that hangs.' : '',
+    errors.includes('timeout') ? 'After a timeout, the client must avoid the server that hangs.' : '',
     errors.includes('not_leader') ? 'Treat a "not leader" or read-only error as an unavailable server.' : '',
   ]);
 }

@@ -1,6 +1,6 @@
 /** Sizes and checks the retries for `outage_ms`: a call must still make an attempt after an outage of that length. */
 
-import { OUTAGE_MISS_RATE, persistenceOf, recoveryLoad } from '../../src/engines/retry/outage.ts';
+import { firstWaitMs, OUTAGE_MISS_RATE, persistenceOf, recoveryLoad } from '../../src/engines/retry/outage.ts';
 import { ATTEMPTS_MAX, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import { policyWait, type WaitRange } from '../../src/engines/retry/wait-range.ts';
@@ -8,21 +8,20 @@ import { present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatPercent } from '../../src/kernel/format.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
+import { roundUp } from '../../src/kernel/rounding.ts';
 import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
 import type { Change, Finding, PolicyAnalysis } from './finding.ts';
 import { ATTEMPT_MS_MIN, LATE_MS, lastRetryOf, reliesOnKey } from './key-window.ts';
-import { outageErrorConditions, outagePromise } from './outage-errors.ts';
+import { lacksKey, outageErrorConditions, outagePromise } from './outage-errors.ts';
 import { analyzeIfValid, withChange } from './policy-analysis.ts';
 import { BACKOFF_ARGUMENTS } from './request.ts';
 import { DEADLINE_MS_MAX, MULTIPLIER_MAX, type RetryReport, type RetryRequest, retryRequestSchema } from './schema.ts';
 import { nameTargets, type TargetConfig, targetConfigs } from './target-configs.ts';
 import { formatTime, unless } from './time-format.ts';
-import { neededTimeoutMs, roundUp } from './timing-findings.ts';
+import { neededTimeoutMs } from './timing-findings.ts';
 
 /** The longest wait as a fraction of the outage. A smaller one ends the call sooner after the recovery, with more load. */
 const CAP_FRACTIONS = [1 / 4, 1 / 2, 1 / 8, 1 / 16, 1 / 32, 1, 2, 8];
-/** A short first wait keeps a brief fault from delaying the call much. */
-const FIRST_WAIT_MS = 1000;
 /** Without an attempt timeout, a deadline leaves the successful attempt as much time as Envoy's default does. */
 const RESPONSE_MS = 15_000;
 
@@ -152,7 +151,7 @@ function backoffsFor({ policy, isGiven }: PolicyAnalysis, outageMs: number): Bac
         ...(isSteep && !isGiven('multiplier') && { multiplier: steep }),
       };
     };
-    const shortMs = Math.min(FIRST_WAIT_MS, capMs / 8);
+    const shortMs = firstWaitMs(capMs);
     // With few attempts, the second wait must already reach the cap.
     return [backoff(shortMs), backoff(capMs / 8), backoff(shortMs, true), backoff(capMs / 2), backoff(capMs)];
   });
@@ -271,7 +270,14 @@ function missedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Findin
     configs.length === 0
       ? 'the policy'
       : nameTargets(configs.filter((_, index) => failing.includes(clients[index] as Client)));
-  const found = { harm: `cannot outlast an outage of ${formatTime(outageMs)}`, problem: 'missed_outage' } as const;
+  const cause =
+    lacksKey(analysis) && !canOutlast(without(analysis, LIMITING_ARGUMENTS)) && canOutlast(unconstrained(analysis, {}))
+      ? ' safely without an idempotency key'
+      : '';
+  const found = {
+    harm: `cannot outlast an outage of ${formatTime(outageMs)}${cause}`,
+    problem: 'missed_outage',
+  } as const;
   const remedy = valueRemedy(analysis);
   if (remedy !== undefined)
     return { ...found, isRequested: true, outcome: shortfall(failing[0] as Client, outageMs, names), remedy };

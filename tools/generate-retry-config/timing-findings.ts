@@ -3,6 +3,7 @@
 import { latencyPercentileMs, slowerThan } from '../../src/engines/retry/hedging.ts';
 import { ATTEMPTS_MAX, DEFAULT_POLICY } from '../../src/engines/retry/policy.ts';
 import { formatPercent } from '../../src/kernel/format.ts';
+import { roundUp } from '../../src/kernel/rounding.ts';
 import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
 import type { Change, Finding, PolicyAnalysis } from './finding.ts';
 import { retriedTimeoutMs, solves, startedAttempts, withChange } from './policy-analysis.ts';
@@ -172,15 +173,4 @@ function deadlineSubject({ policy, behavior: { target } }: PolicyAnalysis, deadl
   if (target === undefined) return `the ${deadline}`;
   if (!target.hasDeadline) return `the ${deadline}, which the caller must enforce around ${target.title},`;
   return text`${policy.deadlineMs === undefined ? text`without ${arg('deadline_ms')}, the` : 'the'} ${deadline} in ${target.title}`;
-}
-
-/** Two significant digits, in whole milliseconds. */
-export function roundUp(ms: number): number {
-  const unit = 10 ** Math.max(0, Math.floor(Math.log10(ms)) - 1);
-  return Math.ceil(ms / unit) * unit;
-}
-
-export function roundDown(ms: number): number {
-  const unit = 10 ** Math.max(0, Math.floor(Math.log10(Math.max(1, ms))) - 1);
-  return Math.floor(ms / unit) * unit;
 }

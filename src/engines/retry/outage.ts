@@ -5,9 +5,10 @@
  * wᵢ fall t below their mean with a probability of at most exp(−2t² / Σwᵢ²).
  */
 import type { Prng } from '../../kernel/prng.ts';
-import type { RetryPolicy } from './policy.ts';
+import { roundUp } from '../../kernel/rounding.ts';
+import { DEFAULT_POLICY, type RetryPolicy } from './policy.ts';
 import { totalWaits } from './total-wait.ts';
-import type { WaitRange } from './wait-range.ts';
+import { policyWait, type WaitRange } from './wait-range.ts';
 
 /** The largest fraction of calls that may give up during the outage, if the waits have no useful minimum. */
 export const OUTAGE_MISS_RATE = 0.001;
@@ -26,6 +27,21 @@ export function persistenceOf(waits: readonly WaitRange[]): Persistence {
   const deviationMs = Math.sqrt((sum(({ minMs, maxMs }) => (maxMs - minMs) ** 2) * Math.log(1 / OUTAGE_MISS_RATE)) / 2);
   const isCertain = leastMs >= Math.min(meanMs / 2, meanMs - deviationMs);
   return { waitedMs: isCertain ? leastMs : meanMs - deviationMs, isCertain };
+}
+
+/** A short first wait keeps a brief fault from delaying the call much. */
+export const firstWaitMs = (capMs: number): number => Math.min(1000, capMs / 8);
+
+/** The default policy if it outlasts the outage. Otherwise, the waits grow to a quarter of it, with the fewest attempts. */
+export function outagePolicy(outageMs: number): RetryPolicy {
+  const outlasts = (policy: RetryPolicy): boolean =>
+    persistenceOf(Array.from({ length: policy.maxAttempts - 1 }, (_, index) => policyWait(policy, index + 1)))
+      .waitedMs >= outageMs;
+  if (outlasts(DEFAULT_POLICY)) return DEFAULT_POLICY;
+  const maxDelayMs = roundUp(outageMs / 4);
+  const policy = { ...DEFAULT_POLICY, maxAttempts: 2, initialDelayMs: roundUp(firstWaitMs(maxDelayMs)), maxDelayMs };
+  while (!outlasts(policy)) policy.maxAttempts++;
+  return policy;
 }
 
 /**

@@ -1,13 +1,12 @@
 /** The client retry settings of a design: those that `generate_retry_config` chooses for its outage. */
 
 import { FAILOVERS } from '../../../src/deployment/write-outage.ts';
+import { outagePolicy } from '../../../src/engines/retry/outage.ts';
 import { scheduleOf } from '../../../src/engines/retry/schedule.ts';
 import { DAY_MS } from '../../../src/engines/retry/targets/durations.ts';
 import { createPrng } from '../../../src/kernel/prng.ts';
 import type { Milliseconds } from '../../../src/kernel/units.ts';
 import type { SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
-import { choosePolicy } from '../../generate-retry-config/choose.ts';
-import { retryRequestSchema } from '../../generate-retry-config/schema.ts';
 
 export type RetrySettings = NonNullable<SolutionConfiguration['retry']>;
 
@@ -15,12 +14,7 @@ export type RetrySettings = NonNullable<SolutionConfiguration['retry']>;
 export const DEDUPLICATION_WINDOW_MS = 300_000;
 
 export function retrySettings(failoverMs: Milliseconds, attemptTimeoutMs: Milliseconds): RetrySettings {
-  const given = {
-    idempotent: true,
-    outage_ms: Math.min(DAY_MS, FAILOVERS * failoverMs),
-    attempt_timeout_ms: attemptTimeoutMs,
-  };
-  const { policy } = choosePolicy({ ...retryRequestSchema.parse({}), ...given }, Object.keys(given));
+  const policy = { ...outagePolicy(Math.min(DAY_MS, FAILOVERS * failoverMs)), attemptTimeoutMs };
   return {
     max_attempts: policy.maxAttempts,
     initial_delay_ms: policy.initialDelayMs,
