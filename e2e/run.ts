@@ -20,6 +20,7 @@ import { crashChecks } from './crash.ts';
 import { designChecks } from './designs.ts';
 import { diagramChecks } from './diagrams.ts';
 import { electionSettingsChecks } from './election-settings.ts';
+import { failoverRetryChecks } from './failover-retries.ts';
 import { historyPageChecks } from './history-page.ts';
 import { hostChecks } from './hosts.ts';
 import { inspectorChecks } from './inspector.ts';
@@ -57,6 +58,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   switchover: switchoverChecks,
   audit: auditChecks,
   designs: designChecks,
+  'failover-retries': failoverRetryChecks,
   stores: storeChecks,
   crash: crashChecks,
   'service-oracle': serviceOracleChecks,

@@ -22,11 +22,15 @@ export interface OutageFindings {
 }
 
 export function writeOutage({ range, lostWrites, calibration, roundTripMs }: OutageFindings): WriteOutage {
-  const { killed = OUTAGE_ERRORS, frozen = OUTAGE_ERRORS, source } = calibration?.clientErrors ?? {};
+  const { killed = OUTAGE_ERRORS, frozen = OUTAGE_ERRORS, recordedOn } = calibration?.clientErrors ?? {};
   return {
     ...(range && { min_ms: Math.floor(range.minMs), max_ms: Math.ceil(range.maxMs) }),
     lost_writes: lostWrites,
-    client_errors: { killed: [...killed], frozen: [...frozen], source: source?.url ?? 'assumed' },
+    client_errors: {
+      killed: [...killed],
+      frozen: [...frozen],
+      source: recordedOn ? `recorded on ${recordedOn}` : 'assumed',
+    },
     attempt_timeout_ms: Math.max(ATTEMPT_MS_MIN, Math.ceil(ROUND_TRIPS_PER_ATTEMPT * roundTripMs)),
   };
 }

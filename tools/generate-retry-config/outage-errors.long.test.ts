@@ -39,6 +39,11 @@ test('the simulated outage of a killed ZooKeeper leader also covers a frozen one
   expect(retryCallOf(await simulate('zookeeper')).outage_ms).toBeGreaterThan(20_000);
 });
 
+test('the suggested call has the errors of a killed and of a frozen leader', async () => {
+  const errors = ['connect_failure', 'connection_reset', 'timeout', 'not_leader'];
+  expect(retryCallOf(await simulate('patroni')).outage_errors).toEqual(errors);
+});
+
 test('an uncalibrated product has every error, no length and no retry call', async () => {
   const { write_outage: outage, next_calls: calls } = await simulate('consul');
   expect(outage.client_errors).toEqual({ killed: OUTAGE_ERRORS, frozen: OUTAGE_ERRORS, source: 'assumed' });

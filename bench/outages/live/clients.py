@@ -2,21 +2,22 @@
 
 import base64
 import json
+import math
 import random
 import subprocess
 import threading
 import time
 
 
-def with_retries(retry, attempt):
-    deadline = time.monotonic() + retry["deadline_ms"] / 1000
+def with_retries(retry, attempt, is_retried=lambda _error: True):
+    deadline = time.monotonic() + retry.get("deadline_ms", math.inf) / 1000
     for number in range(retry["max_attempts"]):
         try:
             return attempt()
-        except Exception:
+        except Exception as error:
             backoff = min(retry["max_delay_ms"], retry["initial_delay_ms"] * retry["multiplier"] ** number)
             delay = min(retry["max_delay_ms"], backoff * (1 + retry["jitter"] * random.uniform(-1, 1))) / 1000
-            if number + 1 == retry["max_attempts"] or time.monotonic() + delay > deadline:
+            if not is_retried(error) or number + 1 == retry["max_attempts"] or time.monotonic() + delay > deadline:
                 raise
             time.sleep(delay)
 

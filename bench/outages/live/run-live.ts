@@ -20,7 +20,7 @@ interface Prerequisites {
 }
 
 const PREREQUISITES: Readonly<Record<string, Prerequisites>> = {
-  etcd: { programs: ['etcd', 'etcdctl'] },
+  etcd: { programs: ['etcd', 'etcdctl'], module: 'urllib3' },
   mongodb: { programs: ['mongod'], module: 'pymongo' },
   kafka: { programs: ['java'], module: 'confluent_kafka', variable: 'KAFKA_HOME' },
   patroni: { programs: ['patroni', 'initdb', 'etcd'], module: 'psycopg' },
@@ -30,7 +30,7 @@ const PREREQUISITES: Readonly<Record<string, Prerequisites>> = {
 
 /** Needs root. The folder with the servers' logs stays if the script fails. */
 export async function runLive<Result>(
-  script: 'planned.py' | 'site_loss.py',
+  script: 'failover_retries.py' | 'planned.py' | 'site_loss.py',
   input: { readonly system: string },
 ): Promise<Result> {
   const folders = programFolders();

@@ -22,7 +22,9 @@ export interface Calibration {
   /** The source of those mechanisms. */
   readonly premise: Fact;
   /** How writes to any server failed during a real failover. `npm run e2e -- failover-retries` records them. */
-  readonly clientErrors?: Readonly<Record<'killed' | 'frozen', readonly OutageError[]>> & { readonly source: Fact };
+  readonly clientErrors: Readonly<Record<'killed' | 'frozen', readonly OutageError[]>> & {
+    readonly recordedOn: string;
+  };
   /** How the product behaves in a planned failover. */
   readonly planned: PlannedFailover;
   /** The product also moves its leader without a fault, so no answer may say that the leader stays. */
@@ -44,6 +46,7 @@ export interface PlannedFailover {
   readonly waitsForSuccessor: boolean;
 }
 
+const CLOSED: readonly OutageError[] = ['connect_failure', 'connection_reset'];
 const PLANNED: readonly FaultClass[] = ['leader_stopped', 'follower_stopped', 'switchover'];
 const LEADER: readonly FaultClass[] = ['leader_killed', 'leader_paused', 'leader_isolated', ...PLANNED];
 const FOLLOWER_DOWN: readonly FaultClass[] = ['follower_killed', 'follower_paused'];
@@ -52,6 +55,11 @@ const COMMON: readonly FaultClass[] = [...LEADER, ...FOLLOWER_DOWN, 'follower_is
 export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   etcd: {
     release: 'etcd 3.4',
+    clientErrors: {
+      recordedOn: 'etcd 3.4.16',
+      killed: [...CLOSED, 'timeout', 'unavailable'],
+      frozen: ['timeout', 'unavailable'],
+    },
     overheadMs: 0,
     faults: COMMON,
     requires: { timers: 'etcd' },
@@ -71,6 +79,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   },
   patroni: {
     release: 'Patroni 4.1',
+    clientErrors: { recordedOn: 'Patroni 5.0.0', killed: [...CLOSED, 'not_leader'], frozen: ['timeout', 'not_leader'] },
     overheadMs: 3500,
     // `Promote` in etcd's lease/lessor.go adds the election timeout to every lease.
     coordinator: { leader: 'the leader of the DCS', detector: 'etcd', graceMs: 1000 },
@@ -92,6 +101,11 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   },
   mongodb: {
     release: 'MongoDB 8.3',
+    clientErrors: {
+      recordedOn: 'MongoDB 8.3.7',
+      killed: [...CLOSED, 'timeout', 'not_leader'],
+      frozen: ['timeout', 'not_leader'],
+    },
     overheadMs: 2500,
     faults: [...LEADER, ...FOLLOWER_DOWN, 'follower_isolated', 'restart_all'],
     deviation: {
@@ -117,6 +131,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   },
   'redis-sentinel': {
     release: 'Valkey 9.1',
+    clientErrors: { recordedOn: 'Valkey 9.1.0', killed: [...CLOSED, 'not_leader'], frozen: ['timeout', 'not_leader'] },
     overheadMs: 500,
     faults: [...LEADER, ...FOLLOWER_DOWN, 'restart_all', 'empty_restart'],
     deviation: {
@@ -143,6 +158,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   },
   zookeeper: {
     release: 'ZooKeeper 3.8',
+    clientErrors: { recordedOn: 'ZooKeeper 3.8.0', killed: CLOSED, frozen: [...CLOSED, 'timeout'] },
     overheadMs: 1000,
     faults: COMMON,
     requires: { connections: 'true' },
@@ -161,6 +177,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
   },
   kafka: {
     release: 'Kafka 4.1',
+    clientErrors: { recordedOn: 'Kafka 4.4.0', killed: [...CLOSED, 'not_leader'], frozen: ['timeout', 'not_leader'] },
     overheadMs: 1000,
     // A voter can wait for controller.quorum.election.timeout.ms after the fetch timeout.
     coordinator: { leader: 'the active controller', detector: 'kafka-kraft', graceMs: 1000 },

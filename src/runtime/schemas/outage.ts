@@ -31,7 +31,7 @@ export const writeOutageSchema = z
       .object({
         killed: errors.describe('If the process of the leader dies.'),
         frozen: errors.describe('If the leader stops responding.'),
-        source: z.string().max(2_000).describe('The address of the source, or "assumed" if every error is listed.'),
+        source: z.string().max(100).describe('The release on which they were recorded, or "assumed".'),
       })
       .describe('How writes fail meanwhile. timeout is a hang, and not_leader includes a read-only error.'),
     attempt_timeout_ms: z.int().min(1).describe('A client timeout that ends a hang, but not a normal write.'),
