@@ -127,6 +127,6 @@ async function tryFailover(
   return lines.join('\n      ');
 }
 
-function describeCalls({ calls, errors, during_outage: during, longest_call_s: longest, lost }: Calls): string {
-  return `${errors.length} of ${calls} calls failed, ${during} met the outage, the longest took ${longest} s, ${lost} lost`;
+function describeCalls({ calls, errors, during_outage: during, longest_call_s: longest }: Calls): string {
+  return `${errors.length} of ${calls} calls failed, ${during} met the outage, the longest took ${longest} s`;
 }

@@ -85,7 +85,12 @@ const RETRY_HARM = /^(?:The requested settings|The settings|quorate’s default 
 
 /** Every warning counts. */
 function harmsOf({ summary, warnings = [] }: { summary: string; warnings?: RetryReport['warnings'] }): string[] {
-  return [...(RETRY_HARM.test(summary) ? [summary] : []), ...warnings.map(({ rule }) => rule)];
+  // The errors of an outage and the lack of a key are facts, which no chosen value causes or avoids.
+  const isFromFacts =
+    /^The settings let calls fail during the outage(?:, because they cannot safely|\. (?:No timeout|The settings for))/.test(
+      summary,
+    );
+  return [...(RETRY_HARM.test(summary) && !isFromFacts ? [summary] : []), ...warnings.map(({ rule }) => rule)];
 }
 
 const rarely = <Value>(...values: Value[]) =>
@@ -106,6 +111,8 @@ const RETRY_FACTS = {
   idempotent: optional(true, true, true, false),
   dedup_window_seconds: optional(0.5, 5, 120, 86_400),
   outage_ms: rarely(500, 30_000, 600_000),
+  outage_errors: rarely(['connect_failure'], ['timeout', 'not_leader']),
+  outage_loses_writes: rarely(true),
   layers: rarely([1], [3], [3, 3]),
   latency_ms: rarely([20, 200], [900, 4000], [20_000, 20_000]),
   failure_rate: rarely(0.01, 0.5),

@@ -53,7 +53,7 @@ function unretriedFinding(analysis: PolicyAnalysis, errors: readonly RetryableEr
   const names = listErrors(errors);
   if (lacksKey(analysis) && errors.some(mayHaveTakenEffect))
     return {
-      harm: `let calls fail during the outage, because a retry after ${names} is unsafe without an idempotency key`,
+      harm: `let calls fail during the outage, because they cannot safely retry after ${names} without an idempotency key`,
       outcome: `the failed attempt may have taken effect, and the operation is ${operation.isIdempotencyUnknown ? 'assumed not to be' : 'not'} idempotent`,
       remedy: text`Set ${arg('idempotent', true)} if the operation is safe to repeat or has an idempotency key${isGiven('retry_on') ? text`, and omit ${arg('retry_on')}` : ''}. If the server only refuses connections, set ${arg('outage_errors', ['connect_failure'])}`,
     };

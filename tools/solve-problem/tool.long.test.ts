@@ -222,7 +222,7 @@ test('an outage or a refusal states the assumption that Patroni shares its nodes
 test.each([
   ['patroni', 3, undefined, /20 s to 37 s .* \(calibrated on Patroni 4\.1\)\. Acknowledged writes can be lost/],
   ['patroni', 3, { synchronous_mode: 'on' }, /20 s to 37 s [^:]*$/],
-  ['mongodb', 3, undefined, /8 s to 24 s [^:]*$/],
+  ['mongodb', 3, undefined, /8 s to 26 s [^:]*$/],
   ['zookeeper', 3, undefined, /up to 11 s/],
   ['kafka', 3, { acks: 1 }, /7 s to 14 s.*can be lost/],
   ['consul', 3, undefined, /4 s to 15 s .*not calibrated/],

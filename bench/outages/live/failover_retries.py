@@ -140,6 +140,8 @@ probe.finish(survivors)
 until(lambda: all("end" in each for each in calls.get("suggested", [])), "the end of the calls")
 for thread in recorders:
     thread.join()
+if trial["is_frozen"] and any(codes := [process.poll() for process in leader.processes]):
+    raise SystemExit(f"the frozen leader {leader.name} exited with {codes}")
 stored = collections.Counter(until(ledger.read, "the final read") if ledger else [])
 
 

@@ -106,7 +106,7 @@ export const CALIBRATIONS: Readonly<Record<string, Calibration>> = {
       killed: [...CLOSED, 'timeout', 'not_leader'],
       frozen: ['timeout', 'not_leader'],
     },
-    overheadMs: 2500,
+    overheadMs: 4000,
     faults: [...LEADER, ...FOLLOWER_DOWN, 'follower_isolated', 'restart_all'],
     deviation: {
       faults: ['cut_link'],

@@ -20,21 +20,23 @@ export const outageSchema = z.object({
     .describe('The number of acknowledged writes that were lost, or "possible".'),
 });
 
+/** `review_solution` takes this value as input, which must be bounded. */
+const ms = z.int().min(0).max(1e15);
 const errors = z.array(z.enum(OUTAGE_ERRORS)).max(OUTAGE_ERRORS.length);
 
 export const writeOutageSchema = z
-  .object({
-    min_ms: z.int().min(0).optional().describe('The shortest time without writes.'),
-    max_ms: z.int().min(0).optional().describe('The longest; absent if it is unknown, or if writes do not resume.'),
+  .strictObject({
+    min_ms: ms.optional().describe('The shortest time without writes.'),
+    max_ms: ms.optional().describe('The longest; absent if it is unknown, or if writes do not resume.'),
     lost_writes: z.enum(['none', 'possible', 'unknown']).describe('Whether acknowledged writes are lost.'),
     client_errors: z
-      .object({
+      .strictObject({
         killed: errors.describe('If the process of the leader dies.'),
         frozen: errors.describe('If the leader stops responding.'),
         source: z.string().max(100).describe('The release on which they were recorded, or "assumed".'),
       })
       .describe('How writes fail meanwhile. timeout is a hang, and not_leader includes a read-only error.'),
-    attempt_timeout_ms: z.int().min(1).describe('A client timeout that ends a hang, but not a normal write.'),
+    attempt_timeout_ms: ms.describe('A client timeout that ends a hang, but not a normal write.'),
   })
   .describe('The outage as clients experience it. The range of a failover covers a killed and a frozen leader.');
 
