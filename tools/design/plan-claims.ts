@@ -16,12 +16,12 @@ export function claimsOfPlan(
     sizes !== undefined &&
     consistency === 'linearizable' &&
     type !== 'transaction' &&
-    productFact('linearizable', '', problem, nodes)?.holds !== false;
+    (problem.system === undefined || productFact('linearizable', '', problem, nodes)?.holds === true);
   return [
     { kind: 'survives_failures', failures },
     ...when(isOneGroup, { kind: 'stops_at_failures', failures: nodes - writeQuorum + 1 }),
     ...when(isLinearizable, { kind: 'linearizable' }),
-    ...when(candidate.isMinorityWritable, { kind: 'writable_on_every_side' }),
+    ...when(candidate.isMinorityWritable && isOneGroup && writeQuorum === 1, { kind: 'writable_on_every_side' }),
     ...when(candidate.faultModel === 'byzantine', { kind: 'tolerates_byzantine' }),
     ...when(problem.network_assumptions?.partition_probability !== undefined, {
       kind: 'available',

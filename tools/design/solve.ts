@@ -79,28 +79,27 @@ export function solve(given: Deployment, context: SolveContext): SolveResult {
   const retry = retrySettings(group.noticeMs, group.noticeMs);
   const hasOwnTimeouts = productUsesProtocol(problem, group);
   // Compute the evidence first: it always finishes, while the simulations may use up the rest of the budget.
-  const evidence = groupEvidence(group);
+  const evidence = groupEvidence(plan, requirements);
   const groupObservations = simulateGroup(group, context);
   const explorations = [...groupExplorations(group, context), ...(layer?.explorations ?? [])];
   const observations = [...groupObservations].map(([name, observation]) => ({ name, observation }));
-  const allObservations = [...observations, ...(layer?.observations ?? [])];
   const solution = {
     protocol: plan.protocol,
-    correctness_proof: proofText(group, layer, explorations, requirements),
+    correctness_proof: proofText(group, layer, explorations),
     formal_proof: formalProof(group, layer),
     failure_scenarios: [...describeScenarios(group, groupObservations), ...(layer?.scenarios ?? [])],
-    performance_characteristics: estimatePerformance(group, requirements.nodeAvailability, groupObservations, layer),
+    performance_characteristics: estimatePerformance(plan, requirements),
     configuration: { ...configurationOf(group, retry, hasOwnTimeouts), ...layer?.configuration },
     claims: claimsOfPlan(plan, requirements, problem),
     alternatives: plan.alternatives,
-    checklist: [...checklistFor(group, groupObservations, retry), ...(layer?.checklist ?? [])],
-    implementations: [...(layer?.implementations ?? []), ...group.card.implementations],
+    checklist: checklistFor(group, groupObservations, retry),
+    implementations: [...(layer?.implementations ?? group.card.implementations)],
     diagram: layer?.diagram ?? writeDiagram(group),
     evidence: [
       ...evidence,
       ...(layer?.evidence ?? []),
       ...explorations.map(explorationEvidence),
-      ...simulationEvidence(allObservations.map(({ observation }) => observation)),
+      ...simulationEvidence(observations.map(({ observation }) => observation)),
     ],
 
     references: [...new Set([...group.card.references, ...(layer?.references ?? [])])].map((id) => reference(id)),
@@ -125,7 +124,7 @@ export function solve(given: Deployment, context: SolveContext): SolveResult {
     shortfall: product === undefined ? designShortfall(problem, group, situation) : productShortfall(product),
     design: product === undefined || matchesDesign(problem, plan, product.situation) ? solution : undefined,
     deployment: problem,
-    findings: findingsOf([...allObservations, ...(plan.compared ?? [])], explorations),
+    findings: findingsOf([...observations, ...(plan.compared ?? [])], explorations),
     plan,
   };
 }

@@ -8,6 +8,15 @@ const BRIEF = { runs: 2, response_format: 'brief' };
 const REGIONS = { 'us-east-1': 2, 'us-west-2': 2, 'eu-west-1': 1 };
 const DURABLE_KAFKA = { acks: 'all', 'replication.factor': 3, 'min.insync.replicas': 2 };
 
+test('an unknown site leaves the distances between the other sites', async () => {
+  const sites = { 'third-site': 1, 'us-east-1': 1, 'us-west-2': 3 };
+  const call = { system: 'etcd', scenario: 'leader-down', runs: 1 };
+  const regions = ['us-east-1', 'us-east-1', 'us-west-2', 'us-west-2', 'us-west-2'];
+  const { hash, summary } = await resultOf({ ...call, sites });
+  expect(hash).toBe((await resultOf({ ...call, nodes: 5, network: { regions } })).hash);
+  expect(summary).toContain('the nodes of third-site have the delays of us-east-1');
+});
+
 test('sites that are named after regions have the delays of those regions', async () => {
   const call = { system: 'etcd', scenario: 'leader-down', runs: 1 };
   const regions = ['us-east-1', 'us-east-1', 'us-west-2', 'us-west-2', 'eu-west-1'];

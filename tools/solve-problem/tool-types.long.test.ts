@@ -47,7 +47,7 @@ test.each(withTitles(problems(true)))('%s: the solution passes review', async (_
   // The registry has already validated the result against its schema.
   const solution = proposedSolutionSchema.parse(result);
   expect(result.failure_scenarios).not.toHaveLength(0);
-  for (const each of result.failure_scenarios as DistributedSolution['failure_scenarios']) expectAsSimulated(each);
+  expectAsSimulated(result as DistributedSolution);
   const review = await callTool('review_solution', { problem, solution });
   expect(review).toMatchObject({ verdict: 'holds', violations: [] });
   if (problem.consistency_requirement === 'strong') {
@@ -64,12 +64,21 @@ test.each(withTitles(problems(true)))('%s: the solution passes review', async (_
   }
 });
 
-/** Checks that the simulation agrees with the outcome predicted from the quorums. */
-function expectAsSimulated({ scenario, behavior, outcome }: DistributedSolution['failure_scenarios'][number]): void {
-  if (outcome === undefined) return;
-  expect(behavior, scenario).toMatch(
-    /^Continues.*\d+ writes? succeeded: median|^(?:Stops|Groups .* stop).*no write succeeded during the fault\./,
-  );
+/** For each loss and each side of a partition, the outcome and the runs must agree with the quorum of the configuration. */
+function expectAsSimulated({ failure_scenarios: scenarios, configuration }: DistributedSolution): void {
+  const { nodes, replicas = nodes, quorum_size: quorum } = configuration!;
+  const areWritable = scenarios.flatMap(({ scenario, behavior, outcome }) => {
+    if (outcome === undefined) return [];
+    const [count = 0, size] = scenario.match(/\d+/g)!.map(Number);
+    const isWritable = (scenario.endsWith('down') ? replicas - count : count) >= quorum;
+    expect(size, scenario).toBe(replicas);
+    expect(outcome, scenario).toMatch(isWritable ? /^Continues/ : /^Stops/);
+    expect(behavior, scenario).toMatch(
+      isWritable ? /\d+ writes? succeeded\.$/ : /no write succeeded during the fault\.$/,
+    );
+    return [isWritable];
+  });
+  expect(new Set(areWritable)).toEqual(new Set([true, false]));
 }
 
 test.each(withTitles(problems(false)))(

@@ -176,8 +176,8 @@ test('the summary answers the causal requirement and the partition probability',
   });
   expect(summary).toContain('causally consistent');
   expect(proof).toContain('Causal consistency');
-  // Any replica accepts a write, so all three must be partitioned: 0.3³.
-  expect(summary).toMatch(/partitioned .* 30% of the time, independently, writes are unavailable 2\.7% of the time/);
+  // A client stays with one replica, so it cannot write while that replica is partitioned.
+  expect(summary).toMatch(/partitioned .* 30% of the time, independently, writes are unavailable 30% of the time/);
 });
 
 test.each([

@@ -859,20 +859,20 @@
       behavior: Reads and writes continue while R and W replicas respond; hints are stored for the failed replica.
       recovery: Hinted handoff and anti-entropy (Merkle trees) bring it up to date.
     f_down:
-      behavior: Fallback nodes accept the writes for failed replicas and store them as hints.
+      behavior: The remaining replicas serve reads and writes, and hints are stored for the failed ones.
       recovery: Hints are delivered when the replicas return; anti-entropy repairs anything that the hints missed.
     more_than_f_down:
-      behavior: A key can be written while W nodes are up, and read while a node that has it is up.
+      behavior: A key can be written while W of its replicas are up, and read while R are.
       recovery: Restart nodes; replace one whose disk is lost only after a repair from the other replicas.
     minority_partition:
-      behavior: With sloppy quorums both sides accept writes and keys get siblings; with strict quorums the smaller side rejects writes.
+      behavior: Each side with W replicas of a key accepts writes to it, so the key can get siblings.
       recovery: When the partition heals, versions are exchanged; concurrent ones are merged by the application, a CRDT, or last-writer-wins with loss.
     majority_partition:
       behavior: This side does not see the other side's writes until the partition heals.
       recovery: When the partition heals, versions are exchanged, and concurrent ones merged.
     clock_skew:
-      behavior: Last-writer-wins drops the write with the smaller timestamp, even if it came later.
-      recovery: Use vector clocks or CRDTs instead, or bound the skew.
+      behavior: Vector clocks do not depend on time. Last-writer-wins would drop the write with the smaller timestamp, even if it came later.
+      recovery: None needed with vector clocks.
     message_reordering_and_duplication:
       behavior: Versions carry their causal history, so a late or duplicate version is detected and has no effect.
       recovery: None needed.
@@ -880,12 +880,12 @@
       behavior: There is no leader; a slow node delays only the requests that it coordinates, because other replicas respond first.
       recovery: Send requests to the fastest coordinator.
     crash_during_recovery:
-      behavior: Hints stay on the fallback node until the owner acknowledges them, so a second crash only delays them.
+      behavior: Hints are kept until the owner acknowledges them, so a second crash only delays them.
       recovery: Restart it; handoff and anti-entropy begin again.
   performance:
     messageFormula: '2N for N replicas'
     latency: The W-th fastest acknowledgment for writes, the R-th fastest response for reads.
-    throughput: Grows with the nodes, since every key has its own replicas and no leader.
+    throughput: Grows with the nodes beyond N, since every key has its own N replicas and no leader.
     availability: Writes while W replicas of the key are up; reads while R are.
   implementations:
     - Apache Cassandra

@@ -22,7 +22,7 @@ const networkAssumptions = z
       .describe('Probability that a node is partitioned at any given time, 0 to 1, e.g. 0.01.'),
     byzantine_tolerance: z.boolean().optional().describe('True if nodes may lie or equivocate, not only crash.'),
   })
-  .describe('The network.');
+  .describe('One-way latency_ms, partition_probability, byzantine_tolerance (boolean).');
 
 export const problemFields = {
   problem_type: terse(

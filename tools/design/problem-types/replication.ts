@@ -19,7 +19,7 @@ export function planReplication(requirements: Requirements, context: SolveContex
   const choice = chooseGroup(requirements);
   const group = replicaGroup(choice.chosen, requirements, context.budget);
   const mayLoseWrites = requirements.consistency !== 'linearizable' || requirements.faultModel === 'byzantine';
-  const simulated = mayLoseWrites || context.isBrief === true ? [] : simulateModes(requirements.oneWayMs, context);
+  const simulated = mayLoseWrites || context.isBrief === true ? [] : simulateModes(group.oneWayMs, context);
   const wasSimulated = (protocol: string): boolean =>
     simulated.length > 0 && protocol === protocolCard('primary-backup').name;
   return {

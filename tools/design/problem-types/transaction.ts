@@ -7,21 +7,24 @@
 
 import type { ProtocolId } from '../../../src/catalog/knowledge/knowledge.generated.ts';
 import { protocolCard } from '../../../src/catalog/knowledge/protocol-cards.ts';
+import { message, type WriteStep } from '../../../src/engines/protocols/kit/write-steps.ts';
 import { choosePattern, type EvaluatedPattern } from '../../../src/engines/transactions/choice/choose-pattern.ts';
+import { outboxCondition } from '../../../src/engines/transactions/outbox-steps.ts';
 import { titleOf } from '../../../src/engines/transactions/pattern.ts';
 import { NO_REQUIREMENTS } from '../../../src/engines/transactions/requirements.ts';
 import type { Step } from '../../../src/engines/transactions/step.ts';
 import { capitalize } from '../../../src/kernel/format.ts';
+import { arg, call, text } from '../../../src/kernel/text.ts';
+import { renderSequenceDiagram } from '../../../src/render/diagrams/sequence-diagram.ts';
 import { alternativesTo } from '../solution/candidates.ts';
-import { describeRuns } from '../solution/describe-results.ts';
+import type { Distances } from '../solution/distances.ts';
 import { precomputedExploration } from '../solution/explore.ts';
 import { chooseGroup } from '../solution/group-choice.ts';
-import { observe } from '../solution/observe.ts';
-import type { Layer, NamedObservation, Plan, SolveContext } from '../solution/plan.ts';
+import type { Layer, Plan, SolveContext } from '../solution/plan.ts';
 import { layerProof } from '../solution/proof.ts';
 import { type ReplicaGroup, replicaGroup } from '../solution/replica-group.ts';
+import { describeWait, replicaWait, type Wait } from '../solution/replica-wait.ts';
 import type { Requirements } from '../solution/requirements.ts';
-import type { ClusterConfig, FaultScenario } from '../solution/simulation-request.ts';
 
 export function planTransactions(requirements: Requirements, context: SolveContext): Plan {
   const choice = chooseGroup(requirements);
@@ -34,7 +37,7 @@ export function planTransactions(requirements: Requirements, context: SolveConte
     participants: PARTICIPANTS.map((name) => ({ name, canPrepare: true, canReserve: true })),
     requirements: {
       ...NO_REQUIREMENTS,
-      isolation: requirements.consistency === 'linearizable' ? 'strict' : 'none',
+      isolation: requirements.consistency === 'eventual' ? 'none' : 'strict',
       isNonBlocking: true,
     },
   });
@@ -43,7 +46,7 @@ export function planTransactions(requirements: Requirements, context: SolveConte
     protocol: isSaga ? 'Saga with its log on Raft' : 'Two-phase commit over Raft groups',
     group,
     alternatives: others.filter(({ pattern }) => COMPARED.has(pattern)).map(whyNot),
-    layer: isSaga ? sagaLayer(group, context) : commitLayer(group, context),
+    layer: isSaga ? sagaLayer(context) : commitLayer(group, requirements.distances, context),
   };
 }
 
@@ -61,12 +64,12 @@ const COMPARED: ReadonlySet<string> = new Set(['2pc', 'paxos_commit', 'tcc', 'sa
 function whyNot({ pattern, objections, givesUp }: EvaluatedPattern): Plan['alternatives'][number] {
   const [objection] = objections;
   const reason = objection === undefined ? givesUp : `${capitalize(objection)}.`;
-  return { protocol: titleOf(pattern), why_not: reason };
+  return { protocol: `${titleOf(pattern)}${pattern === '2pc' ? ' with one coordinator node' : ''}`, why_not: reason };
 }
 
 const SINGLE_COMMAND_LAYER: Layer = {
   summary:
-    'Each transaction is one command, and every replica executes all commands in the same order, so no separate commit is needed.',
+    'Transactions are strictly serializable, because each is one command, and every replica executes the commands in the same order.',
   proof: [
     'Transactions: replicas execute whole transactions one after another in the agreed order, which is a serial order. Execution is deterministic, so all replicas reach the same outcome.',
   ],
@@ -74,65 +77,95 @@ const SINGLE_COMMAND_LAYER: Layer = {
   references: ['schneider1990'],
 };
 
-function commitLayer(group: ReplicaGroup, context: SolveContext): Layer {
-  const cluster = clusterConfigOf('two-phase-commit', group);
+const OTHER_PATTERNS = [
+  `If the later steps of a transaction across systems cannot be rejected, such as sending a message, an outbox is enough. That is true ${outboxCondition()}.`,
+  text`For existing databases or services, ${call('plan_transaction')} chooses a pattern from your steps.`,
+];
+
+function commitLayer(group: ReplicaGroup, distances: Distances, context: SolveContext): Layer {
+  const { proof = [], ...layer } = layerOf('two-phase-commit', context);
+  const span = 'until the decision (a round trip between leaders, then the commits of the vote and of the decision)';
   return {
-    ...layerOf('two-phase-commit', context),
-    summary:
-      'Coordinator and participants are Raft groups (Paxos Commit, Gray and Lamport 2006), so a crash delays the decision by a failover instead of blocking it.',
-    condition: 'Every participant must be able to prepare, which most brokers and APIs cannot.',
-    ...simulateScenarios(cluster, context, [
+    ...layer,
+    summary: 'Transactions are strictly serializable, by strict two-phase locking.',
+    conditions: [
+      text`The coordinator and each participant are Raft groups, and ${arg('nodes')} is the size of each.`,
+      'Every participant must be able to prepare, which most brokers and APIs cannot.',
+      ...OTHER_PATTERNS,
+    ],
+    scope: 'one group',
+    proof: [
+      `${proof[0]} Isolation (argued, not model-checked): a transaction holds every lock until its decision, so the order of the decisions is a serial order that respects real time.`,
+      ...proof.slice(1),
+    ],
+    scenarios: [
       {
-        name: 'coordinator down',
-        fault: { kind: 'leader_down' },
-        scenario: 'The coordinator crashes after the votes',
+        scenario: 'The coordinator’s leader crashes after the votes',
         behavior:
-          'Participants that voted yes hold their locks until the next leader of the coordinator group reads the decision from the log; no participant decides alone.',
+          'Participants that voted yes hold their locks until the next leader of the coordinator group finds or makes the decision; no participant decides alone.',
         recovery: 'The group elects a leader, which completes the transactions in doubt.',
       },
       {
-        name: 'participant down',
-        fault: { kind: 'nodes_down', count: 1 },
-        scenario: 'A participant is down before it votes',
-        behavior: 'The transaction aborts after a timeout, and its locks are released.',
-        recovery: 'The client retries with the same id.',
+        scenario: 'A participant has no quorum before it votes',
+        behavior: 'The transaction aborts after a timeout, and the other participants release its locks.',
+        recovery: 'The client retries the transaction.',
       },
+      {
+        scenario: 'Two transactions wait for each other’s locks',
+        behavior: 'The older transaction aborts the younger one (wound-wait), so no deadlock lasts.',
+        recovery: 'The client of the younger transaction retries with its original timestamp.',
+      },
+    ],
+    // XA and PREPARE TRANSACTION do not replicate their coordinator.
+    implementations: ['Google Spanner (over Paxos groups)'],
+    references: [...(layer.references ?? []), 'gray2006'],
+    diagram: diagramOf('coordinator', [
+      ['participant', 'prepare', 'Raft commits the vote, and the locks stay', 'yes'],
+      ['participant', 'commit', 'Raft commits the outcome, and the locks are released', 'done'],
     ]),
-    latency: `A transaction takes two consecutive commits (prepare, then decide): about ${8 * group.oneWayMs} ms between nodes.`,
-    throughput: 'Transactions on the same keys block each other for that long.',
+    latency: describeWait(decisionWait(group, distances), span, distances),
+    throughput:
+      'Bounded by the locks: transactions on the same keys run one at a time, each until its decision arrives.',
+    availability: 'A transaction needs a quorum in the coordinator and in each of its participants.',
   };
 }
 
-function sagaLayer(group: ReplicaGroup, context: SolveContext): Layer {
-  const cluster = clusterConfigOf('saga', group);
+/** Undefined if a distance is unknown, because the leader of a participant may be at any site. */
+function decisionWait({ replicas, writeQuorum }: ReplicaGroup, distances: Distances): Wait | undefined {
+  const commit = replicaWait(distances, { replicas, count: writeQuorum - 1, areNearest: true });
+  const hop = replicaWait(distances, { replicas, count: 1, areNearest: false });
+  if (commit?.minMs === undefined || hop?.minMs === undefined) return undefined;
+  return { minMs: hop.minMs + 2 * commit.minMs, maxMs: hop.maxMs + 2 * commit.maxMs };
+}
+
+function sagaLayer(context: SolveContext): Layer {
   return {
     ...layerOf('saga', context),
-    summary:
-      'Each step commits on its own and is compensated if a later one fails; other transactions see the intermediate states.',
-    ...simulateScenarios(cluster, context, [
+    summary: 'Transactions have no isolation: each step commits on its own, and is compensated if a later one fails.',
+    conditions: [text`The log is one Raft group, and ${arg('nodes')} is its size.`, ...OTHER_PATTERNS],
+    scope: 'the log',
+    scenarios: [
       {
-        name: 'orchestrator down',
-        fault: { kind: 'leader_down' },
         scenario: 'The orchestrator crashes between two steps',
         behavior:
           'The saga pauses until another orchestrator resumes it from the log; no lock is held in the meantime.',
         recovery: 'The new leader retries the last step, which is idempotent, and then continues or compensates.',
       },
       {
-        name: 'participant down',
-        fault: { kind: 'nodes_down', count: 1 },
         scenario: 'A participant is down',
         behavior: "The participant's step is retried; after the last attempt the earlier steps are compensated.",
         recovery: 'Compensations are retried until they succeed.',
       },
+    ],
+    diagram: diagramOf('orchestrator', [
+      ['first service', 'step 1', 'commits, and others see it', 'done'],
+      ['second service', 'step 2', 'commits, and others see it', 'done'],
     ]),
-    latency: 'The latency of a saga is the sum of the latencies of its steps.',
+    latency: 'The sum of the latencies of the steps, plus one commit of the log for each step.',
+    throughput: 'Bounded by the slowest participant, and by the leader of the log, which records every step.',
+    availability: 'A saga also waits for the participant of each step.',
     assumptions: ['Every step has a compensation, and steps and compensations are idempotent.'],
   };
-}
-
-function clusterConfigOf(protocol: string, { noticeMs, oneWayMs }: ReplicaGroup): ClusterConfig {
-  return { protocol, nodes: PARTICIPANTS.length, settings: { retry_ms: String(noticeMs) }, noticeMs, oneWayMs };
 }
 
 function layerOf(id: ProtocolId, context: SolveContext): Omit<Layer, 'summary'> {
@@ -140,30 +173,21 @@ function layerOf(id: ProtocolId, context: SolveContext): Omit<Layer, 'summary'> 
   const exploration = precomputedExploration(id, context);
   return {
     proof: layerProof(card),
-    references: id === 'two-phase-commit' ? [...card.references, 'gray2006'] : card.references,
+    references: card.references,
     implementations: card.implementations,
     explorations: exploration === undefined ? [] : [exploration],
   };
 }
 
-interface ScenarioSpec {
-  readonly name: string;
-  readonly fault: FaultScenario;
-  readonly scenario: string;
-  readonly behavior: string;
-  readonly recovery: string;
-}
+type Round = readonly [to: string, request: string, effect: string, reply: string];
 
-function simulateScenarios(
-  cluster: ClusterConfig,
-  { budget, isBrief = false }: SolveContext,
-  specs: readonly ScenarioSpec[],
-): Pick<Layer, 'scenarios' | 'observations'> {
-  const observations: NamedObservation[] = [];
-  const scenarios = specs.map(({ name, fault, scenario, behavior, recovery }) => {
-    const observation = isBrief ? undefined : observe(cluster, fault, budget);
-    if (observation !== undefined) observations.push({ name, observation });
-    return { scenario, behavior: `${behavior}${describeRuns(observation)}`, recovery };
-  });
-  return { scenarios, observations };
+/** The driver logs the result of each round before the next one. */
+function diagramOf(driver: string, rounds: readonly Round[]): string {
+  const steps = rounds.flatMap(([to, request, effect, reply]): WriteStep[] => [
+    message(driver, to, request),
+    { kind: 'note', over: [to], text: effect },
+    message(to, driver, reply),
+    { kind: 'note', over: [driver], text: 'Raft commits the result' },
+  ]);
+  return renderSequenceDiagram({ participants: [driver, ...new Set(rounds.map(([to]) => to))], steps });
 }

@@ -1,7 +1,7 @@
 /** The answer for a named product: what its design changes, what it survives, and which requirement it cannot meet. */
 import { mainCaveatOf, resolveProduct } from '../../../src/catalog/products/catalog.ts';
 import { type Answer, present } from '../../../src/kernel/answer.ts';
-import { formatList, plural } from '../../../src/kernel/format.ts';
+import { formatList, plural, toSentence } from '../../../src/kernel/format.ts';
 import { arg, call, type Text, text } from '../../../src/kernel/text.ts';
 import type { Shortfall } from '../../../src/kernel/verdict.ts';
 import type { SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
@@ -9,12 +9,13 @@ import { formatSettings } from '../../analyze-quorum/alternatives.ts';
 import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
 import { detectorOf } from '../../tune-timeouts/scope.ts';
 import { ruleText } from '../../tune-timeouts/warnings.ts';
-import { describeAssumedDistance } from '../solution/distances.ts';
+import { productFact } from '../review/products.ts';
+import { describeAssumedDistance, describeGivenDistance } from '../solution/distances.ts';
+import { formatLeaders, formatWait, type Wait } from '../solution/replica-wait.ts';
 import type { Deployment } from './deployment-rules.ts';
 import { type Failover, formatOutage } from './failover.ts';
-import { dropsWrites, failuresOf, type Goal, unmetConsistency, verdictOn } from './goals.ts';
+import { dropsWrites, failuresOf, type Goal, hasUncheckedReads, unmetConsistency, verdictOn } from './goals.ts';
 import { otherProductFor, type ProductDesign } from './search.ts';
-import { formatLatency } from './write-latency.ts';
 
 export interface ProductFindings {
   /** As the caller gave it. */
@@ -24,6 +25,10 @@ export interface ProductFindings {
   readonly configuration: SolutionConfiguration;
   /** Undefined unless the design fails over. */
   readonly failover: Failover | undefined;
+  /** The wait for the replicas, if it is known. */
+  readonly wait: Wait | undefined;
+  /** Undefined if the model does not say which replicas a write waits for. */
+  readonly latency: string | undefined;
 }
 
 export function productAnswer(findings: ProductFindings, details: Answer['details'] = []): Answer {
@@ -31,26 +36,28 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
   const { system = '', settings, down } = design.deployment;
   const { title } = resolveProduct(system, 'replication');
   const shortfall = describeShortfall(findings);
+  const verdict = productShortfall(findings);
   const distance = describeAssumedDistance(design.deployment);
   const [outcome = `The fault tolerance of ${title} is undecided.`, ...conditions] = present([
     problem.network_assumptions?.byzantine_tolerance ? `${title} tolerates only crashes, not Byzantine failures.` : '',
-    shortfall,
+    shortfall?.sentence,
     situation.isWritable === false ? situation.sentences[0] : '',
-    shortfall === undefined && isUndecided(findings) ? `Whether ${title} meets every requirement is undecided.` : '',
+    verdict === 'unknown' ? describeUndecided(title, findings) : '',
     describeProductScope(title, problem),
-    describeChanges(findings, shortfall !== undefined),
+    describeChanges(findings, verdict !== undefined),
     describeTolerance(title, findings),
     ...situation.sentences,
+    shortfall?.goal === 'writes' ? '' : describeLoss(findings),
     shortfall && describeOtherProduct(problem),
     ...(down === undefined ? describeFigures(findings) : []),
-    describeUnconfirmed(findings),
     ...describeBrokenRules(system, findings.failover),
     // The scope decides the result of an outage too. The general caveat would only repeat its explanation.
     situation.scope ?? (down === undefined ? mainCaveatOf(system, settings, configuration.nodes) : ''),
     down === undefined ? distance : '',
   ]);
   // The summary of an outage has no figure that depends on the distance.
-  return { outcome, conditions, details: [...details, down === undefined ? undefined : distance] };
+  const facts = [down === undefined ? describeGivenDistance(problem) : undefined];
+  return { outcome, facts, conditions, details: [...details, down === undefined ? undefined : distance] };
 }
 
 export function productShortfall(findings: ProductFindings): Shortfall {
@@ -60,8 +67,17 @@ export function productShortfall(findings: ProductFindings): Shortfall {
   return isUndecided(findings) ? 'unknown' : undefined;
 }
 
-function isUndecided({ problem, design, situation }: ProductFindings): boolean {
-  return situation.isWritable !== false && design.unmet.some((goal) => isRequired(problem, goal));
+function isUndecided({ problem, design }: ProductFindings): boolean {
+  return hasUncheckedReads(problem) || design.unmet.some((goal) => isRequired(problem, goal));
+}
+
+function describeUndecided(title: string, { problem, design }: ProductFindings): string {
+  const open = present([
+    hasUncheckedReads(problem) ? 'reads are current' : '',
+    design.unmet.includes('writes') ? 'every acknowledged write survives' : '',
+  ]);
+  const reason = open.length === 0 ? '' : `, because its model does not show whether ${formatList(open, 'or')}`;
+  return `Whether ${title} meets every requirement is undecided${reason}.`;
 }
 
 /** The caller of an outage asks about that outage, and not about any site. */
@@ -84,7 +100,11 @@ function describeProductScope(title: string, { problem_type: type }: Deployment)
 }
 
 /** Says "does not meet" only of a goal that the design is shown to violate. */
-function describeShortfall({ problem, design, configuration }: ProductFindings): string | undefined {
+function describeShortfall({
+  problem,
+  design,
+  configuration,
+}: ProductFindings): { goal: Goal; sentence: string } | undefined {
   const { deployment, met, unmet, isSearched } = design;
   const { title } = resolveProduct(problem.system ?? '', 'replication');
   const sized = { ...deployment, nodes: configuration.nodes };
@@ -98,13 +118,13 @@ function describeShortfall({ problem, design, configuration }: ProductFindings):
     if (goal === 'writes') return 'the consistency requirement: a failure can lose acknowledged writes';
     return `the requirement to survive ${goal === 'sites' ? 'the loss of a site' : plural(failures, 'node failure')}`;
   };
-  const [reason] = present(unmet.map(reasonFor));
-  if (reason === undefined) return undefined;
+  const goal = unmet.find((each) => reasonFor(each) !== undefined);
+  if (goal === undefined) return undefined;
   const isLimited = (problem.nodes ?? problem.down) !== undefined;
   const subject = isSearched
     ? `With any of its modeled settings${isLimited ? ' on these nodes' : ''}`
     : 'With these settings';
-  return `${subject}, ${title} does not meet ${reason}.`;
+  return { goal, sentence: `${subject}, ${title} does not meet ${reasonFor(goal)}.` };
 }
 
 function describeChanges({ problem, design }: ProductFindings, isPartial: boolean): string | undefined {
@@ -120,8 +140,8 @@ function describeChanges({ problem, design }: ProductFindings, isPartial: boolea
   const keepsWrites =
     met.includes('writes') && !dropsWrites(deployment) ? `It loses no acknowledged write${scope}.` : '';
   if (steps.length === 0) return unmet.length > 0 ? keepsWrites : undefined;
-  const purpose =
-    isPartial || unmet.length > 0 ? 'For the closest design' : `For ${product.title} to meet the requirements`;
+  const subject = problem.problem_type in TOOLS ? `the replication of ${product.title}` : product.title;
+  const purpose = isPartial || unmet.length > 0 ? 'For the closest design' : `For ${subject} to meet the requirements`;
   return present([`${purpose}, ${steps.join(', and ')}.`, unmet.length > 0 ? keepsWrites : '']).join(' ');
 }
 
@@ -147,18 +167,15 @@ function describeOtherProduct(problem: Deployment): Text | undefined {
   return text`${resolveProduct(system, 'replication').title} can meet every requirement: pass ${arg('system', system)}.`;
 }
 
-/** The parts of a consistency requirement that the product's model does not decide. */
-function describeUnconfirmed({ problem, design, configuration }: ProductFindings): string | undefined {
-  const { deployment, met, unmet } = design;
-  const { title, consistency } = resolveProduct(problem.system ?? '', 'replication');
-  if ((problem.consistency_requirement ?? 'eventual') === 'eventual') return undefined;
-  const verdict = (): unknown =>
-    verdictOn({ ...deployment, nodes: configuration.nodes }, [...met, 'writes'], failuresOf(problem));
-  const open = present([
-    consistency === undefined ? 'reads are current' : '',
-    unmet.includes('writes') && verdict() !== 'violated' ? 'every acknowledged write survives' : '',
-  ]);
-  return open.length === 0 ? undefined : `The model of ${title} does not show whether ${formatList(open, 'or')}.`;
+/** A design says that it can lose commits, even if no requirement forbids that. */
+function describeLoss({ problem, design, configuration: { nodes } }: ProductFindings): string {
+  const { deployment, met } = design;
+  if (nodes === 1) return '';
+  const sized = { ...deployment, nodes };
+  const fact = productFact('loses_nothing', '', sized);
+  if (fact?.holds === false) return toSentence(fact.because);
+  const violates = (goals: readonly Goal[]): boolean => verdictOn(sized, goals, failuresOf(problem)) === 'violated';
+  return violates([...met, 'writes']) && !violates(met) ? 'A failure can lose acknowledged writes.' : '';
 }
 
 function describeBrokenRules(system: string, failover: Failover | undefined): string[] {
@@ -167,15 +184,13 @@ function describeBrokenRules(system: string, failover: Failover | undefined): st
   return detector === undefined ? [] : broken.map((rule) => `Correct the timeouts. ${ruleText(detector, rule)}.`);
 }
 
-function describeFigures({ design, configuration, failover }: ProductFindings): (string | undefined)[] {
-  const { write_latency_ms: latency, sites = {} } = configuration;
+function describeFigures({ design, configuration, failover, wait }: ProductFindings): (string | undefined)[] {
+  const { sites = {} } = configuration;
   const subject = design.met.includes('sites') ? 'the leader’s site' : 'the leader';
   const basis = failover?.calibration === undefined ? ' (not calibrated)' : '';
   const hasDistances = Object.keys(sites).length > 1 || design.deployment.network_assumptions?.latency_ms !== undefined;
   return [
     failover && `If ${subject} fails, writes stop for ${formatOutage(failover)}${basis}.`,
-    hasDistances && latency?.max
-      ? `Replication adds ${formatLatency({ minMs: latency.min, maxMs: latency.max })} to a write.`
-      : undefined,
+    hasDistances && wait?.maxMs ? `Replication adds ${formatWait(wait)} to a write${formatLeaders(wait)}.` : undefined,
   ];
 }

@@ -26,16 +26,23 @@ const TOLERANT_NODES_MIN = 3;
 
 /** The most important first. Several sites imply that the loss of one must be survived. */
 export function goalsOf(problem: Deployment): Goal[] {
-  const { system = '', sites = {}, consistency_requirement: required = 'eventual' } = problem;
-  const hasRegisters = resolveProduct(system, 'replication').consistency !== undefined;
+  const { sites = {}, consistency_requirement: required = 'eventual' } = problem;
   const mayFail = failuresOf(problem) > 0;
   const goals: readonly (Goal | false)[] = [
     mayFail && 'failures',
     mayFail && required !== 'eventual' && required !== 'causal' && 'writes',
     Object.keys(sites).length > 1 && 'sites',
-    ...(hasRegisters && required !== 'eventual' ? (['fresh_reads', 'consistency'] as const) : []),
+    ...(required !== 'eventual' && !hasUncheckedReads(problem) ? (['fresh_reads', 'consistency'] as const) : []),
   ];
   return goals.filter((goal) => goal !== false);
+}
+
+/** True if the problem requires a consistency model, and the product has no model of its reads. */
+export function hasUncheckedReads({
+  system = '',
+  consistency_requirement: required = 'eventual',
+}: Deployment): boolean {
+  return required !== 'eventual' && resolveProduct(system, 'replication').consistency === undefined;
 }
 
 export function failuresOf(problem: Deployment): number {

@@ -13,6 +13,7 @@ import { analyzeDeployment, type DeploymentAnalysis } from '../../analyze-quorum
 import { productUsesProtocol } from '../solution/answer.ts';
 import { distancesOf } from '../solution/distances.ts';
 import type { Plan } from '../solution/plan.ts';
+import { describeWait, replicaWait } from '../solution/replica-wait.ts';
 import { lossScenario } from '../solution/scenarios.ts';
 import type { ProductFindings } from './answer.ts';
 import { type Deployment, nativeSettingsOf } from './deployment-rules.ts';
@@ -20,7 +21,7 @@ import { designOutage, failoverConfiguration, failoverOf, failoverScenario } fro
 import { dropsWrites, requiredModel } from './goals.ts';
 import { productNextCalls } from './next-calls.ts';
 import type { ProductDesign } from './search.ts';
-import { formatLatency, writeLatencyOf } from './write-latency.ts';
+import { acknowledgmentsOf } from './write-latency.ts';
 
 type Solution = Omit<
   DistributedSolution,
@@ -54,18 +55,25 @@ export function productFindings(
   const sizes = sizesOf(generic, situation);
   const detected = failoverOf(deployment);
   const failover = sizes.failure_tolerance > 0 ? detected : undefined;
-  const latency = writeLatencyOf(deployment, sizes.nodes, situation.replicas, design.met.includes('sites'));
+  const acknowledgments = acknowledgmentsOf(deployment, situation.replicas ?? sizes.nodes);
+  const distances = distancesOf(deployment);
+  const wait =
+    acknowledgments && replicaWait(distances, { ...acknowledgments, isSpread: design.met.includes('sites') });
+  const latency =
+    acknowledgments?.count === 0
+      ? 'The leader waits for no replica.'
+      : acknowledgments && describeWait(wait, 'from leader to commit', distances);
   const configuration = {
     ...sizes,
     ...(generic.election_timeout_min_ms !== undefined && detected?.timing),
     ...defined({
       sites: deployment.sites,
       settings: nativeSettingsOf(deployment),
-      write_latency_ms: latency && { min: latency.minMs, max: latency.maxMs },
+      write_latency_ms: wait?.minMs === undefined ? undefined : { min: wait.minMs, max: wait.maxMs },
     }),
     ...(failover && failoverConfiguration(designOutage(design, failover, sizes.nodes))),
   };
-  return { problem, design, situation, configuration, failover };
+  return { problem, design, situation, configuration, failover, wait, latency };
 }
 
 export function productSolution(generic: GenericSolution, plan: Plan, findings: ProductFindings): Solution {
@@ -85,7 +93,7 @@ export function productSolution(generic: GenericSolution, plan: Plan, findings: 
     checklist: openChecklist(generic, title),
     // The simulations use the timeouts of the design.
     evidence: generic.evidence.filter(({ kind }) => kind !== 'simulation'),
-    performance_characteristics: { ...performance, latency: describeLatency(findings) ?? `Not modeled for ${title}.` },
+    performance_characteristics: { ...performance, latency: findings.latency ?? `Not modeled for ${title}.` },
     claims: [...claims, ...claimsOfGoals(design).filter(({ kind }) => claims.every((claim) => claim.kind !== kind))],
     ...(!isMatch && {
       diagram: '',
@@ -115,17 +123,6 @@ export function productSolution(generic: GenericSolution, plan: Plan, findings: 
     ...defined({ write_outage: outage }),
     next_calls: productNextCalls(design, configuration, outage),
   };
-}
-
-function describeLatency({
-  design,
-  configuration: { write_latency_ms: latency },
-}: ProductFindings): string | undefined {
-  if (latency === undefined) return undefined;
-  if (latency.max === 0) return 'The leader waits for no replica.';
-  const { dataset } = distancesOf(design.deployment);
-  const source = dataset === undefined ? '' : ` by the round trips of ${dataset}`;
-  return `${formatLatency({ minMs: latency.min, maxMs: latency.max })} from leader to commit${source}, plus one durable write and the client’s round trip.`;
 }
 
 function claimsOfGoals({ deployment, met }: ProductDesign): Claim[] {

@@ -9,6 +9,7 @@ import type { SettingValues } from '../../../src/engines/protocols/settings.ts';
 import { siteTolerantPlacement } from '../../../src/engines/quorum/placement.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
 import { applyInputRules } from '../../../src/kernel/input-rules.ts';
+import type { VerdictStatus } from '../../../src/kernel/verdict.ts';
 import { productRemedy } from '../../analyze-consistency/product-remedy.ts';
 import { modelOf } from '../../analyze-quorum/build-model.ts';
 import { QUORUM_INPUT_RULES } from '../../analyze-quorum/input-rules.ts';
@@ -17,7 +18,15 @@ import { candidateSettings } from '../../analyze-quorum/remedy.ts';
 import { replicasOf } from '../review/products.ts';
 import { nodesOf } from '../solution/requirements.ts';
 import type { Deployment } from './deployment-rules.ts';
-import { failuresOf, type Goal, goalsOf, quorumRequestOf, requiredModel, verdictOn } from './goals.ts';
+import {
+  failuresOf,
+  type Goal,
+  goalsOf,
+  hasUncheckedReads,
+  quorumRequestOf,
+  requiredModel,
+  verdictOn,
+} from './goals.ts';
 
 export interface ProductDesign {
   /** The problem with the settings and the placement of the design. */
@@ -50,13 +59,19 @@ export function designFor(problem: Deployment): ProductDesign {
     if (found !== undefined) met.push(goal);
     best = found ?? best;
   }
+  // Settings that may keep every write are better than settings that are known to lose one.
+  if (goals.includes('writes') && !met.includes('writes')) {
+    const placed = { nodes: sizeOf(problem), ...best.deployment };
+    const isLossy = verdictOn(placed, [...met, 'writes'], failuresOf(problem)) === 'violated';
+    best = (isLossy ? search(problem, met, { ...placed, settings: problem.settings }) : undefined) ?? best;
+  }
   return { ...best, met, unmet: goals.filter((goal) => !met.includes(goal)), isSearched: true };
 }
 
 const FOR_DATABASES = ['cockroachdb', 'mongodb', 'etcd'];
 const FOR_OTHERS = ['etcd', 'mongodb'];
 
-/** A product of a similar kind that meets every goal of the problem, as far as its model covers them. */
+/** A product of a similar kind that meets every requirement of the problem. */
 export function otherProductFor(problem: Deployment): ProductDesign | undefined {
   const { id } = resolveProduct(problem.system ?? '', 'replication');
   const isSql = ['postgresql', 'mysql'].includes(productById(id).manages ?? id) || id.startsWith('mysql');
@@ -64,9 +79,7 @@ export function otherProductFor(problem: Deployment): ProductDesign | undefined 
   for (const system of (isSql ? FOR_DATABASES : FOR_OTHERS).filter((each) => each !== id)) {
     const other = { ...requirements, system };
     const goals = goalsOf(other);
-    // A product without a model of its reads cannot confirm the goal that this one misses.
-    if (goalsOf(problem).some((goal) => !goals.includes(goal))) continue;
-    const found = search(other, goals);
+    const found = hasUncheckedReads(other) ? undefined : search(other, goals);
     if (found !== undefined) return { ...found, met: goals, unmet: [], isSearched: true };
   }
   return undefined;
@@ -76,14 +89,19 @@ function sizeOf(problem: Deployment): number {
   return nodesOf(problem) ?? 2 * failuresOf(problem) + 1;
 }
 
-function search(problem: Deployment, goals: readonly Goal[]): Candidate | undefined {
+/** With `lossyLayout`, searches only that layout, for settings that also leave the loss of writes undecided. */
+function search(problem: Deployment, required: readonly Goal[], lossyLayout?: Deployment): Candidate | undefined {
+  const goals: readonly Goal[] = lossyLayout === undefined ? required : [...required, 'writes'];
+  const wanted = lossyLayout === undefined ? 'holds' : 'unknown';
   const failures = failuresOf(problem);
-  for (const layout of layoutsOf(problem, goals)) {
+  for (const layout of lossyLayout === undefined ? layoutsOf(problem, goals) : [lossyLayout]) {
     const given = translateSettings(resolveProduct(problem.system ?? '', 'replication'), layout.settings ?? {});
     const apply = (entries: Entries): Deployment =>
       entries.length === 0 ? layout : { ...layout, settings: { ...given, ...Object.fromEntries(entries) } };
-    const passes = (entries: Entries): boolean => verdictOn(apply(entries), goals, failures) === 'holds';
-    for (const settings of settingsToTry({ ...layout, settings: given }, goals, failures)) {
+    const passes = (entries: Entries): boolean =>
+      verdictOn(apply(entries), goals, failures) === wanted &&
+      (wanted === 'holds' || verdictOn(apply(entries), required, failures) === 'holds');
+    for (const settings of settingsToTry({ ...layout, settings: given }, goals, failures, wanted)) {
       const entries = Object.entries(settings).filter(([name, value]) => String(value) !== given[name]);
       // Without a stated requirement, the caller's settings describe a deployment, and only omitted ones are chosen.
       if ((!hasRequirement(problem) && entries.some(([name]) => name in given)) || !passes(entries)) continue;
@@ -128,18 +146,27 @@ function newSiteName(names: readonly string[]): string {
 }
 
 /** No change, and then each set of recommended settings, completed for reads and for values that decide the verdict. */
-function* settingsToTry(layout: Deployment, goals: readonly Goal[], failures: number): Generator<SettingValues> {
+function* settingsToTry(
+  layout: Deployment,
+  goals: readonly Goal[],
+  failures: number,
+  wanted: VerdictStatus,
+): Generator<SettingValues> {
   yield {};
   const request = quorumRequestOf(layout, goals, failures);
   const model = attempt(() => modelOf(request));
   const forSites = model.ok && goals.includes('sites') ? model.value.product?.rules.siteRemedy?.settings : undefined;
   const recommended = candidateSettings(request);
+  // More copies cannot help a product that does not keep a write through one failure.
+  const usual = { ...layout, settings: { ...layout.settings, ...recommended[0] } };
+  const mayNeedCopies = goals.includes('writes') && verdictOn(usual, ['writes'], 1) === wanted;
   const sets = [
     {},
     ...recommended,
     ...(forSites === undefined ? [] : recommended.map((each) => ({ ...each, ...forSites }))),
+    ...(mayNeedCopies ? recommended.flatMap((each) => withMoreCopies(layout, each, failures)) : []),
   ];
-  for (const settings of sets) {
+  for (const settings of new Map(sets.map((each) => [JSON.stringify(each), each])).values()) {
     const completed = attempt(() => {
       const forReads = {
         ...settings,
@@ -151,6 +178,27 @@ function* settingsToTry(layout: Deployment, goals: readonly Goal[], failures: nu
     });
     if (completed.ok) yield completed.value;
   }
+}
+
+/**
+ * The recommended settings keep a write through one failure. A larger loss needs as many standbys, or one more copy, so
+ * this raises each smaller count to those values: alone, and together with the recommended counts.
+ */
+function withMoreCopies(
+  { system = '', sites = {} }: Deployment,
+  base: SettingValues,
+  failures: number,
+): SettingValues[] {
+  // A larger site does not need more: its replicas are spread, or the search moves its nodes.
+  const lost = Math.max(failures, Math.min(2, Math.max(0, ...Object.values(sites))));
+  const { settings } = resolveProduct(system, 'replication');
+  return (lost > 1 ? [lost, lost + 1] : []).flatMap((count) => {
+    const names = settings
+      .filter((each) => each.kind === 'integer' && Number(base[each.name] ?? each.default) < count && count <= each.max)
+      .map(({ name }) => name);
+    const choices = [names.filter((name) => name in base), ...names.map((name) => [name])];
+    return choices.map((raised) => ({ ...base, ...Object.fromEntries(raised.map((name) => [name, count])) }));
+  });
 }
 
 function readSettings(layout: Deployment, goals: readonly Goal[]): SettingValues {

@@ -1,17 +1,16 @@
 /** The answer of a generic design, and the assumptions that a named product shares with it. */
 
 import { resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
-import { outboxCondition } from '../../../src/engines/transactions/outbox-steps.ts';
 import { type Answer, minor } from '../../../src/kernel/answer.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import { roundSignificant } from '../../../src/kernel/rounding.ts';
-import { arg, call, type Text, text } from '../../../src/kernel/text.ts';
+import type { Text } from '../../../src/kernel/text.ts';
 import type { Shortfall } from '../../../src/kernel/verdict.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
-import { describeAssumedDistance } from './distances.ts';
+import { describeAssumedDistance, describeGivenDistance } from './distances.ts';
 import { fewerVoters, nextSteps } from './next-steps.ts';
-import type { Plan } from './plan.ts';
+import { type Plan, scopeOf } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import type { Requirements } from './requirements.ts';
 
@@ -22,22 +21,22 @@ export function designAnswer(
   situation: DeploymentAnalysis | undefined,
 ): Answer {
   const { group, layer } = plan;
-  const isCommit = requirements.type === 'transaction' && requirements.faultModel !== 'byzantine';
   const [headline, behavior] = describeDesign(plan);
   // An outage or a site loss is the more urgent question.
   const [outcome = headline, ...results] = describeDeployment(problem, group, situation);
-  const [voterAdvice] =
-    group.sizes !== undefined && group.replicas > VOTERS_MAX ? fewerVoters(group, requirements.failures) : [];
+  // A voter that adds no tolerance only makes the quorum larger.
+  const hasExtraVoters = group.replicas > Math.min(VOTERS_MAX, group.candidate.replicasPerFailure * group.failures + 1);
+  const [voterAdvice] = group.sizes !== undefined && hasExtraVoters ? fewerVoters(group, requirements.failures) : [];
   return {
     outcome,
-    facts: [headline, behavior, layer?.summary],
+    facts: [headline, behavior, describeGivenDistance(problem)],
     conditions: [
       ...results,
+      layer?.summary,
+      ...(layer?.conditions ?? []),
       voterAdvice,
-      layer?.condition,
-      ...(isCommit ? TRANSACTION_SCOPE : []),
-      ...describeCausality(plan, requirements),
-      ...describePartitions(problem, group),
+      ...describeGuarantees(plan, requirements),
+      ...describePartitions(problem, plan),
       describeAssumedDistance(problem),
     ],
     details: detailsOf(designAssumptions(plan, requirements, situation)),
@@ -74,16 +73,17 @@ export function designShortfall(
 const INDEPENDENCE = 'Nodes fail independently of each other.';
 
 function designAssumptions(
-  { group, layer }: Plan,
+  plan: Plan,
   { nodes, defaults }: Requirements,
   situation: DeploymentAnalysis | undefined,
 ): Text[] {
+  const { group, layer } = plan;
   const used = [...(nodes === undefined ? [`nodes ${group.nodes}`] : []), ...defaults];
   return [
     ...(used.length === 0 ? [] : [`Defaults used: ${used.join(', ')}.`]),
     ...(situation?.assumptions ?? []),
     INDEPENDENCE,
-    ...group.card.liveness.map((condition) => `Liveness requires: ${condition}`),
+    ...group.card.liveness.map((condition) => `Liveness${scopeOf(plan, 'of')} requires: ${condition}`),
     ...(layer?.assumptions ?? []),
   ];
 }
@@ -92,12 +92,6 @@ function designAssumptions(
 function detailsOf([first, ...others]: readonly Text[]): Answer['details'] {
   return [first, ...others.map(minor)];
 }
-
-const TRANSACTION_SCOPE = [
-  `If the later steps of a transaction across systems cannot be rejected, such as sending a message, an outbox is enough. That is true ${outboxCondition()}.`,
-  text`For existing databases or services, ${call('plan_transaction')} chooses a pattern from your steps.`,
-  text`The design below replicates the transaction log, so ${arg('nodes')} counts replicas, not participants.`,
-];
 
 /** True if the named product runs the protocol of the design. */
 export function productUsesProtocol(
@@ -115,13 +109,14 @@ export function productUsesProtocol(
  */
 function describeDeployment(
   { sites, down }: DistributedProblem,
-  { nodes, replicas, writeQuorum, sizes }: ReplicaGroup,
+  { nodes, replicas, writeQuorum, sizes, isSticky }: ReplicaGroup,
   situation: DeploymentAnalysis | undefined,
 ): readonly string[] {
   if (situation === undefined) return [];
   if (sizes !== undefined && replicas === nodes) return situation.sentences;
   const outcome = (lost: number): string => {
-    if (lost <= replicas - writeQuorum) return 'writes continue';
+    if (lost <= replicas - writeQuorum)
+      return `writes continue${isSticky ? ' for the clients of the other nodes' : ''}`;
     return replicas === nodes || nodes - lost < writeQuorum
       ? 'writes stop'
       : `writes stop for data with more than ${plural(replicas - writeQuorum, 'replica')} on the lost nodes`;
@@ -136,32 +131,34 @@ function describeDeployment(
   ];
 }
 
-function describeCausality({ group }: Plan, { consistency, type }: Requirements): string[] {
+function describeGuarantees({ group, layer }: Plan, { consistency, type }: Requirements): (string | undefined)[] {
+  const { sizes, nodes, writeQuorum, isSticky, candidate } = group;
   // Consensus reports the requirement as ignored.
-  if (consistency !== 'causal' || type === 'consensus') return [];
-  if (type === 'transaction')
-    return [
-      'Causal consistency needs no isolation between transactions, but each store must provide it for its own reads.',
-    ];
-  return group.sizes === undefined
-    ? ['Reads are causally consistent if replicas exchange their whole state and each client stays with one replica.']
-    : ['Each group is linearizable, which implies causal consistency.'];
+  if (sizes !== undefined)
+    return consistency === 'causal' && type !== 'consensus'
+      ? ['Each group is linearizable, which implies causal consistency.']
+      : [];
+  if (nodes === 1) return [];
+  return [
+    `The loss of ${plural(writeQuorum, 'disk')} can lose an acknowledged write that has not spread yet.`,
+    layer === undefined && candidate.restriction !== undefined ? 'The data types must be mergeable.' : undefined,
+    isSticky
+      ? 'Reads are causally consistent because replicas exchange their whole state and each client stays with one replica, even while it is down.'
+      : undefined,
+  ];
 }
 
 /** Smaller figures would overstate the assumption of independent failures. */
 const SHARE_MIN = 1e-6;
 
-function describePartitions(
-  { network_assumptions: network }: DistributedProblem,
-  { availability }: ReplicaGroup,
-): string[] {
+function describePartitions({ network_assumptions: network }: DistributedProblem, plan: Plan): string[] {
   const probability = network?.partition_probability;
   if (probability === undefined) return [];
-  const share = 1 - availability.write;
+  const share = 1 - plan.group.availability.write;
   const unavailable =
     share < SHARE_MIN ? `less than ${formatPercent(SHARE_MIN)}` : formatPercent(roundSignificant(share));
   return [
-    `If each node is partitioned from clients and peers ${formatPercent(probability)} of the time, independently, writes are unavailable ${unavailable} of the time.`,
+    `If each node is partitioned from clients and peers ${formatPercent(probability)} of the time, independently, writes${scopeOf(plan, 'to')} are unavailable ${unavailable} of the time.`,
   ];
 }
 
@@ -177,7 +174,9 @@ function describeDesign({ protocol, group }: Plan): [headline: string, behavior?
   if (sizes === undefined)
     return [
       `${subject}: a write waits for ${plural(writeQuorum, 'replica')}, a read for 1.`,
-      'Both sides of a partition continue, and replicas converge afterwards.',
+      writeQuorum === 1 && replicas === nodes
+        ? 'Both sides of a partition continue, and replicas converge afterwards.'
+        : `In a partition, a side can write a key if it has ${writeQuorum} of the key’s ${plural(replicas, 'replica')}.`,
     ];
   const timer = candidate.id === 'pbft' ? 'view-change timeout' : 'election timeout';
   const range = `${timer} ${timeouts?.election_timeout_min_ms}–${timeouts?.election_timeout_max_ms} ms`;

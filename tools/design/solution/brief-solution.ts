@@ -29,6 +29,5 @@ export function briefSolution(solution: BriefSource<SolutionResult>): BriefField
  */
 function limitsOf({ nodes, replicas = nodes, ...sizes }: SolutionConfiguration): string[] {
   const { failure_tolerance: failures, quorum_size: quorum } = sizes;
-  const tooMany = replicas === nodes ? nodes - quorum + 1 : failures + 1;
-  return [lossScenario(tooMany, nodes), sideScenario(failures, replicas)];
+  return [lossScenario(replicas - quorum + 1, nodes, replicas), sideScenario(failures, nodes, replicas)];
 }

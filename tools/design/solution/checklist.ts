@@ -34,8 +34,7 @@ export function checklistFor(
     {
       item: 'Monitoring and alerting',
       status: 'open',
-      answer:
-        'Alert on leader changes, write latency and replication lag, and when one more failure would lose the quorum.',
+      answer: `Alert on ${group.sizes === undefined ? '' : 'leader changes, '}write latency and replication lag, and when one more failure would stop writes.`,
     },
   ];
 }
@@ -57,10 +56,10 @@ function simulationStatus(
 function recoveryStatus(observations: GroupObservations): Pick<ChecklistItem, 'status' | 'answer'> {
   const runs = [...observations.values()].flatMap((each) => each.runs);
   if (runs.length === 0)
-    return { status: 'argued', answer: 'See the recovery steps of each scenario, and rehearse the loss of a quorum.' };
+    return { status: 'argued', answer: 'See the recovery steps of each scenario, and rehearse them.' };
   const resumed = runs.filter(({ resumedAfterMs }) => resumedAfterMs !== undefined).length;
   return {
     status: 'simulated',
-    answer: `Writes succeeded again after the fault in ${resumed} of ${plural(runs.length, 'run')}. Rehearse the loss of a quorum.`,
+    answer: `Writes succeeded again after the fault in ${resumed} of ${plural(runs.length, 'run')}. Rehearse the recovery from a backup.`,
   };
 }

@@ -3,12 +3,12 @@
 import { plural } from '../../../src/kernel/format.ts';
 import type { Evidence } from '../../../src/runtime/schemas/common-fields.ts';
 import type { Exploration } from './exploration.ts';
-import type { Observation, ObservedRun } from './observe.ts';
+import type { Observation } from './observe.ts';
 
 /** Selects the nodes whose writes count, such as one side of a partition. */
 type NodeFilter = (node: number) => boolean;
 
-/** Empty if nothing was run. */
+/** Empty if nothing was run. Gives no times, because the runs have equal delays and clients that pause. */
 export function describeRuns(observation: Observation | undefined, includesNode: NodeFilter = () => true): string {
   if (observation === undefined) return '';
   const { runs, violated } = observation;
@@ -16,22 +16,7 @@ export function describeRuns(observation: Observation | undefined, includesNode:
   const violations = violated.length === 0 ? '' : ` Violated: ${violated.join(', ')}.`;
   const count = plural(runs.length, 'simulated run');
   if (writes.length === 0) return ` In ${count}, no write succeeded during the fault.${violations}`;
-  const medianMs = medianOf(writes.map(({ latencyMs }) => latencyMs));
-  return ` In ${count}, ${plural(writes.length, 'write')} succeeded: median ${rounded(medianMs)} ms, longest gap ${longestGap(runs)} ms.${violations}`;
-}
-
-function longestGap(runs: readonly ObservedRun[]): number {
-  return rounded(Math.max(...runs.map(({ longestGapMs }) => longestGapMs)));
-}
-
-export function medianOf(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted[Math.floor(sorted.length / 2)] ?? 0;
-}
-
-/** Rounds to two significant digits, since a few runs do not justify more. */
-export function rounded(ms: number): number {
-  return Number(ms.toPrecision(2));
+  return ` In ${count}, ${plural(writes.length, 'write')} succeeded.${violations}`;
 }
 
 export function simulationEvidence(observations: readonly Observation[]): Evidence[] {
@@ -43,7 +28,7 @@ export function simulationEvidence(observations: readonly Observation[]): Eviden
     {
       kind: 'simulation',
       claim: violated.length === 0 ? 'no property was violated in any scenario' : `violated: ${violated.join(', ')}`,
-      method: `${plural(observations.length, 'scenario')}, ${observations[0]?.runs.length} seeds each; checked: safety at every step, the client history, progress afterwards`,
+      method: `${plural(observations.length, 'scenario')} of one replica group, ${observations[0]?.runs.length} seeds each; checked: safety at every step, the client history, progress afterwards`,
       result: `${plural(runs.length, 'run')}, ${events} events`,
     },
   ];

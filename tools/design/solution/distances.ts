@@ -1,34 +1,43 @@
-/** The round trips between the nodes of a problem: from `latency_ms`, or else from the names of its sites. */
-import { regionsOfSites, roundTripsOfRegions } from '../../../src/engines/simulator/latency/site-regions.ts';
+/** The distances between the nodes of a problem: from `latency_ms`, or else from the names of its sites. */
+import { regionRttMs } from '../../../src/engines/simulator/latency/region-rtt.ts';
+import { regionsOfSites, type SiteRegions } from '../../../src/engines/simulator/latency/site-regions.ts';
+import { formatList } from '../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 
 const ONE_WAY_MS_DEFAULT = 1;
 
-export interface Distances {
-  /** Between the farthest nodes. */
+/** Has `dataset` and `sites` if the names of the sites give a distance. */
+export interface Distances extends Partial<SiteRegions> {
+  /** The largest known delay. */
   readonly oneWayMs: number;
-  /** The name of the measurements, if the sites are known regions. */
-  readonly dataset?: string;
-  /** For each place of the leader, the round trips to all other nodes, shortest first. Absent if they are all equal. */
-  readonly roundTripsMs?: readonly (readonly number[])[];
-  /** The same, to one node of each other region. */
-  readonly remoteTripsMs?: readonly (readonly number[])[];
+  /** The sites whose distance from the others is unknown. */
+  readonly unknown: readonly string[];
 }
 
-export function distancesOf({ sites, network_assumptions: network }: DistributedProblem): Distances {
-  const regions = network?.latency_ms === undefined ? regionsOfSites(sites) : undefined;
-  if (regions === undefined) return { oneWayMs: network?.latency_ms ?? ONE_WAY_MS_DEFAULT };
-  const roundTripsMs = roundTripsOfRegions(regions);
-  const remoteTripsMs = roundTripsOfRegions({ ...regions, regions: [...new Set(regions.regions)] });
-  const oneWayMs = Math.ceil(Math.max(...roundTripsMs.flat()) / 2);
-  return { oneWayMs, dataset: regions.dataset, roundTripsMs, remoteTripsMs };
+export function distancesOf({ sites = {}, network_assumptions: network }: DistributedProblem): Distances {
+  if (network?.latency_ms !== undefined) return { oneWayMs: network.latency_ms, unknown: [] };
+  const found = regionsOfSites(sites);
+  const names = Object.keys(sites);
+  if (found === undefined) return { oneWayMs: ONE_WAY_MS_DEFAULT, unknown: names.length > 1 ? names : [] };
+  const regions = [...new Set(found.sites.flatMap(({ region }) => region ?? []))];
+  const roundTripsMs = regions.flatMap((from) => regions.map((to) => regionRttMs(found.dataset, from, to)));
+  const unknown = found.sites.flatMap(({ name, region }) => (region === undefined ? [name] : []));
+  return { ...found, oneWayMs: Math.ceil(Math.max(...roundTripsMs) / 2), unknown };
 }
 
-/** A sentence, if the problem has several sites and says nothing of their distance. */
+/** A sentence, if the distance of a site is unknown. Timeouts and outages rest on this assumption, and latencies do not. */
 export function describeAssumedDistance(problem: DistributedProblem): Text | undefined {
-  const { sites = {}, network_assumptions: network } = problem;
-  if (Object.keys(sites).length < 2 || (network?.latency_ms ?? distancesOf(problem).dataset) !== undefined)
-    return undefined;
-  return text`Assumed: the sites are ${ONE_WAY_MS_DEFAULT} ms apart (set ${arg('network_assumptions.latency_ms')}).`;
+  const { oneWayMs, dataset, unknown } = distancesOf(problem);
+  if (unknown.length === 0) return undefined;
+  const assumption =
+    dataset === undefined
+      ? `the sites are ${oneWayMs} ms apart`
+      : `the one-way delay to ${formatList(unknown)} is at most ${oneWayMs} ms, as between the other sites`;
+  return text`Assumed: ${assumption} (set ${arg('network_assumptions.latency_ms')}).`;
+}
+
+export function describeGivenDistance({ network_assumptions: network }: DistributedProblem): string | undefined {
+  const oneWayMs = network?.latency_ms;
+  return oneWayMs ? `The latency of ${oneWayMs} ms is one-way, so a round trip takes ${2 * oneWayMs} ms.` : undefined;
 }

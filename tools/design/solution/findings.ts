@@ -3,7 +3,6 @@
  * summarizes them.
  */
 import { replayToken } from '../../../src/engines/simulator/replay-token.ts';
-import { medianOf, rounded } from './describe-results.ts';
 import type { Exploration } from './exploration.ts';
 import type { Observation } from './observe.ts';
 import type { NamedObservation } from './plan.ts';
@@ -46,4 +45,13 @@ function runRows(scenario: string, { request, runs, violated }: Observation): un
     events,
     hash,
   }));
+}
+
+function medianOf(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+}
+
+/** Rounds to two significant digits, since a few runs do not justify more. */
+function rounded(ms: number): number {
+  return Number(ms.toPrecision(2));
 }

@@ -13,8 +13,7 @@ export function groupClusterConfig(group: ReplicaGroup): ClusterConfig | undefin
   const { candidate, replicas, noticeMs, oneWayMs } = group;
   const protocol = protocolOfCard(candidate.id);
   if (protocol === undefined || replicas > NODES_MAX) return undefined;
-  const nodes = Math.min(group.nodes, NODES_MAX);
-  const cluster = candidate.clusterConfig?.({ ...group, nodes, gossipMs: gossipMsOf(oneWayMs) });
+  const cluster = candidate.clusterConfig?.({ ...group, nodes: replicas, gossipMs: gossipMsOf(oneWayMs) });
   return (
     cluster && {
       ...cluster,

@@ -11,30 +11,35 @@ import { stepBudget } from '../../../src/kernel/budget.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import { invariant } from '../../../src/kernel/invariant.ts';
 import type { Evidence } from '../../../src/runtime/schemas/common-fields.ts';
+import { type Plan, scopeOf } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
+import type { Requirements } from './requirements.ts';
 
 /** Each query takes one pass over a threshold system. The limit only guards against an infinite loop. */
 const STEPS_PER_QUERY = 1_000_000;
 
-export function groupEvidence(group: ReplicaGroup): Evidence[] {
-  const { availability, system, sizes } = group;
+export function groupEvidence(plan: Plan, { type }: Requirements): Evidence[] {
+  const { group } = plan;
+  const { availability, system, sizes, isSticky } = group;
+  const quorum = `quorum${scopeOf(plan, 'of')}`;
   const { failures } = resilience(system.writes, { budget: stepBudget(STEPS_PER_QUERY) });
   invariant(failures !== undefined, 'the resilience of a threshold is decided in one pass');
   return [
     ...(sizes === undefined ? [] : [smallestOverlap(group, sizes)]),
     {
       kind: 'computation',
-      claim: `a write quorum remains with any ${plural(failures, 'node')} down, but not with any ${failures + 1}`,
+      claim: `a write ${quorum} remains with any ${plural(failures, 'replica')} down, but not with any ${failures + 1}`,
       method: 'smallest set of nodes that intersects every quorum, minus one',
       result: `resilience ${failures}`,
     },
     {
       kind: 'computation',
-      claim: `a quorum is up with probability ${formatPercent(availability.write)}`,
+      claim: `a ${isSticky ? 'client’s replica' : quorum} is up with probability ${formatPercent(availability.write)}`,
       method: availability.method,
       result: String(Number(availability.write.toPrecision(12))),
     },
-    ...consistencyEvidence(group),
+    // The consistency of the log says nothing about the isolation of transactions.
+    ...(type === 'transaction' ? [] : consistencyEvidence(group)),
   ];
 }
 

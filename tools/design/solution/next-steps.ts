@@ -18,9 +18,11 @@ export function nextSteps(group: ReplicaGroup, { failures }: Requirements): Text
 /** The sites and the outage describe all nodes, so they do not apply to a smaller group. */
 export function nextCalls(
   { sites, down }: DistributedProblem,
-  { nodes, replicas }: ReplicaGroup,
+  { nodes, replicas, sizes }: ReplicaGroup,
   { nodeAvailability, faultModel }: Requirements,
 ): NextCall[] {
+  // The call describes intersecting quorums, which other designs do not have.
+  if (sizes === undefined) return [];
   const placement = replicas === nodes ? defined({ sites, down }) : {};
   const size = 'sites' in placement ? {} : { node_count: replicas };
   const call = { ...size, ...placement, fault_model: faultModel, node_availability: nodeAvailability };
@@ -32,7 +34,7 @@ export function fewerVoters({ candidate, replicas }: ReplicaGroup, failures: num
   const voters = candidate.replicasPerFailure * failures + 1;
   if (voters >= replicas) return [];
   return [
-    text`Let ${plural(voters, 'node')} vote, which is enough for ${arg('failure_tolerance')} ${failures}, and make the other ${replicas - voters} learners: more voters make every quorum larger and slower.`,
+    text`Let ${plural(voters, 'node')} vote, which is enough for ${arg('failure_tolerance')} ${failures}, and add ${plural(replicas - voters, 'learner')}: more voters make every quorum larger and slower.`,
   ];
 }
 

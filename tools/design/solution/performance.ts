@@ -1,33 +1,29 @@
-/**
- * Expected performance: closed-form estimates with their units and assumptions, and measurements from the fault-free
- * runs. Benchmarking on real hardware is left to the user.
- */
+/** Expected performance: closed-form estimates with their units and assumptions. */
 
 import type { ConsensusCard } from '../../../src/catalog/knowledge/entries.ts';
 import { formatDuration } from '../../../src/kernel/duration.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
-import { medianOf, rounded } from './describe-results.ts';
-import type { Layer } from './plan.ts';
+import type { Distances } from './distances.ts';
+import { type Plan, scopeOf } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
-import { type GroupObservations, nodesDown } from './simulate-group.ts';
+import { describeWait, replicaWait } from './replica-wait.ts';
+import type { Requirements } from './requirements.ts';
 import { gossipMsOf } from './timeouts.ts';
 
 type Performance = DistributedSolution['performance_characteristics'];
 
-export function estimatePerformance(
-  group: ReplicaGroup,
-  nodeAvailability: number,
-  observations: GroupObservations,
-  layer: Layer | undefined,
-): Performance {
+export function estimatePerformance(plan: Plan, { nodeAvailability, distances }: Requirements): Performance {
+  const { group, layer } = plan;
+  const { throughput, availability } = group.card.performance;
   const { write: up, downtimeSecondsPerYear: downtime } = group.availability;
+  const condition = group.isSticky ? 'A client can write while its own replica is up.' : availability;
   return {
-    latency: [latencyOf(group), layer?.latency, simulatedLatency(observations)].filter(Boolean).join(' '),
-    throughput: [messagesOf(group), layer?.throughput, group.card.performance.throughput].filter(Boolean).join(' '),
+    latency: layer?.latency ?? latencyOf(group, distances),
+    throughput: layer?.throughput ?? [messagesOf(group), throughput].filter(Boolean).join(' '),
     availability:
-      `${formatAvailability(up)} with each node reachable ${formatPercent(nodeAvailability)} of the time, independently ` +
-      `(${formatDowntime(downtime.write)} a year without a quorum). ${group.card.performance.availability}`,
+      `${formatAvailability(up)}${scopeOf(plan, 'for')} with each node reachable ${formatPercent(nodeAvailability)} of the time, independently ` +
+      `(${formatDowntime(downtime.write)} a year without writes). ${layer?.availability ?? condition}`,
   };
 }
 
@@ -42,29 +38,30 @@ function formatDowntime(seconds: number): string {
   return seconds < 1 ? 'less than a second' : formatDuration(1_000 * seconds, { units: ['h', 'min', 's'] });
 }
 
-function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: ReplicaGroup): string {
-  if (replicas === 1) return '0 ms between nodes: the only node responds after one durable write.';
+function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: ReplicaGroup, distances: Distances): string {
+  if (replicas === 1) return '0 ms between nodes: the only replica responds after one durable write.';
+  const wait = replicaWait(distances, { replicas, count: writeQuorum - 1, areNearest: true });
   if (isConsensus(card)) {
-    const { roundTripsPerCommit, clientRoundTrips } = card.performance;
-    return (
-      `${2 * roundTripsPerCommit * oneWayMs} ms from leader to commit (${plural(roundTripsPerCommit, 'round trip')} to the fastest quorum), ` +
-      `${2 * clientRoundTrips * oneWayMs} ms for a client equally far away, plus one durable write.`
+    const { roundTripsPerCommit: trips } = card.performance;
+    const span = `from leader to commit (${plural(trips, 'round trip')} to the fastest quorum)`;
+    if (trips === 1) return describeWait(wait, span, distances);
+    // The later phases run between all replicas, so only the farthest pair bounds them.
+    const hop = replicaWait(distances, { replicas, count: 1, areNearest: false });
+    const maxMs = Math.ceil(trips * (hop?.maxMs ?? 0));
+    const phases = hop && { minMs: hop.minMs === hop.maxMs ? maxMs : undefined, maxMs };
+    return describeWait(distances.unknown.length > 0 ? undefined : phases, span, distances);
+  }
+  if (candidate.messageDelays > 0)
+    return describeWait(
+      wait,
+      `between nodes, if a replica coordinates a write to ${plural(writeQuorum, 'replica')}`,
+      distances,
     );
-  }
-  if (candidate.messageDelays > 0) {
-    return `${2 * oneWayMs} ms between nodes: a round trip to the ${writeQuorum === 1 ? 'fastest replica' : `${writeQuorum} fastest replicas`}, plus one durable write.`;
-  }
   const rounds = Math.ceil(Math.log2(Math.max(2, replicas)));
   return (
     `0 ms between nodes: one replica responds without coordinating. The other replicas see the write after about ${plural(rounds, 'round')} of gossip, ` +
     `one every ${gossipMsOf(oneWayMs)} ms.`
   );
-}
-
-function simulatedLatency(observations: GroupObservations): string | undefined {
-  const writes = observations.get(nodesDown(0))?.runs.flatMap(({ writesDuringFault }) => writesDuringFault) ?? [];
-  if (writes.length === 0) return undefined;
-  return `Simulated with clients 1 ms away: median ${rounded(medianOf(writes.map(({ latencyMs }) => latencyMs)))} ms.`;
 }
 
 function messagesOf({ card, candidate, replicas }: ReplicaGroup): string | undefined {
@@ -75,7 +72,7 @@ function messagesOf({ card, candidate, replicas }: ReplicaGroup): string | undef
   }
   return candidate.messageDelays === 0
     ? undefined
-    : `${2 * replicas} messages per operation (2N with N = ${replicas} replicas).`;
+    : `At most ${2 * replicas} messages per operation (2N with N = ${replicas} replicas).`;
 }
 
 function isConsensus(card: ReplicaGroup['card']): card is ConsensusCard {

@@ -29,33 +29,39 @@ export interface Plan {
 }
 
 /**
- * A mechanism built on top of the replica groups, such as a partition map, atomic commit or a merge strategy. Each
- * field is added to the corresponding field of the solution.
+ * A mechanism built on top of the replica groups, such as a partition map, atomic commit or a merge strategy. Lists
+ * are added to those of the group. The other fields replace the group's, which would be false for the whole design.
  */
 export interface Layer {
   /** One sentence. */
   readonly summary: string;
-  /** A limit of the layer that could rule out the design. */
-  readonly condition?: string;
+  /** Limits of the layer that could rule out the design. */
+  readonly conditions?: readonly Text[];
+  /** What one replica group stores, if the design has more than that group, e.g. "one partition". */
+  readonly scope?: string;
   readonly configuration?: Partial<DistributedSolution['configuration']>;
   /** Lines of the proof. */
   readonly proof?: readonly string[];
   readonly scenarios?: DistributedSolution['failure_scenarios'];
   readonly evidence?: readonly Evidence[];
-  readonly checklist?: DistributedSolution['checklist'];
   readonly assumptions?: readonly string[];
   readonly references?: readonly ReferenceId[];
   readonly implementations?: readonly string[];
-  /** Replaces the group's diagram. */
   readonly diagram?: string;
   readonly latency?: string;
   readonly throughput?: string;
+  readonly availability?: string;
   readonly nextSteps?: readonly Text[];
   readonly explorations?: readonly Exploration[];
-  readonly observations?: readonly NamedObservation[];
 }
 
 export interface NamedObservation {
   readonly name: string;
   readonly observation: Observation;
+}
+
+/** Limits a figure to the data of one replica group, e.g. " of one partition". Empty if that group is the whole design. */
+export function scopeOf({ group, layer }: Plan, preposition: string): string {
+  const scope = layer?.scope ?? (group.replicas < group.nodes ? 'one key' : undefined);
+  return scope === undefined ? '' : ` ${preposition} ${scope}`;
 }

@@ -8,21 +8,15 @@ import { describeExplorations } from './describe-results.ts';
 import type { Exploration } from './exploration.ts';
 import type { Layer } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
-import type { Requirements } from './requirements.ts';
 
 /** The short version; `formalProof` has every step. */
-export function proofText(
-  group: ReplicaGroup,
-  layer: Layer | undefined,
-  explorations: readonly Exploration[],
-  { consistency, type }: Requirements,
-): string {
+export function proofText(group: ReplicaGroup, layer: Layer | undefined, explorations: readonly Exploration[]): string {
   const proof = proofOf(group);
   const argument = proof === CONVERGENCE ? CONVERGENCE_SUMMARY : group.candidate.argument;
   return [
-    `${argument ?? `${proof.theorem} ${proof.lemma}`} ${sourceOf(proof.sources.slice(0, 1))}`,
-    ...(consistency === 'causal' && type !== 'transaction' && group.sizes === undefined ? [CAUSALITY] : []),
     ...(layer?.proof?.slice(0, 1) ?? []),
+    `${argument ?? `${proof.theorem} ${proof.lemma}`} ${sourceOf(proof.sources.slice(0, 1))}`,
+    ...(group.isSticky ? [CAUSALITY] : []),
     describeExplorations(explorations),
   ].join('\n');
 }

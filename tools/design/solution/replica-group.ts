@@ -31,6 +31,8 @@ export interface ReplicaGroup {
   /** Quorum sizes for the fault model; undefined if the protocol does not use agreement. */
   readonly sizes: QuorumSizes | undefined;
   readonly system: QuorumSystem;
+  /** True if each client must stay with one replica, and is therefore only as available as that replica. */
+  readonly isSticky: boolean;
   readonly availability: AvailabilityReport;
   readonly oneWayMs: Milliseconds;
   /** Undefined if there are no elections. */
@@ -50,7 +52,8 @@ export function replicaGroup(
   budget: Budget,
   { isOneOfMany = false }: GroupOptions = {},
 ): ReplicaGroup {
-  const { failures, nodeAvailability, oneWayMs } = requirements;
+  const { failures, nodeAvailability, consistency, distances } = requirements;
+  const { oneWayMs } = distances;
   const needed = candidate.replicasPerFailure * failures + 1;
   const nodes = requirements.nodes ?? Math.max(needed, replicasFor(failures));
   const shape =
@@ -58,6 +61,8 @@ export function replicaGroup(
       ? consensusShape(candidate, isOneOfMany ? Math.min(nodes, needed) : nodes)
       : independentShape(candidate, nodes, failures);
   const system = thresholdSystem(shape);
+  const isSticky = consistency === 'causal' && shape.sizes === undefined;
+  const reachable = isSticky ? thresholdSystem({ ...shape, replicas: 1 }) : system;
   const card = protocolCard(candidate.id);
   const timeouts = electionTimeouts(card, oneWayMs);
   return {
@@ -66,7 +71,8 @@ export function replicaGroup(
     nodes,
     ...shape,
     system,
-    availability: availability({ system, defaultAvailability: nodeAvailability, budget }),
+    isSticky,
+    availability: availability({ system: reachable, defaultAvailability: nodeAvailability, budget }),
     oneWayMs,
     timeouts,
     noticeMs: detectionMsOf(timeouts, oneWayMs),

@@ -5,7 +5,7 @@
 import { nodesAtSites } from '../../../src/catalog/products/nodes-at-sites.ts';
 import { quorumSizes } from '../../../src/engines/quorum/fault-model.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
-import { distancesOf } from './distances.ts';
+import { type Distances, distancesOf } from './distances.ts';
 
 /** Weakest first. A problem's `strong` means linearizable, or strictly serializable for transactions. */
 export const CONSISTENCIES = ['eventual', 'causal', 'linearizable'] as const;
@@ -18,7 +18,7 @@ export interface Requirements {
   readonly failures: number;
   readonly consistency: Consistency;
   readonly faultModel: 'crash' | 'byzantine';
-  readonly oneWayMs: number;
+  readonly distances: Distances;
   readonly nodeAvailability: number;
   /** Missing arguments with their defaults: `latency_ms 1`. */
   readonly defaults: readonly string[];
@@ -36,7 +36,7 @@ export function requirementsOf(problem: DistributedProblem): Requirements {
   const { problem_type: type, network_assumptions: network } = problem;
   const nodes = nodesOf(problem);
   const { latency_ms: latencyMs, partition_probability: partitionProbability } = network ?? {};
-  const { oneWayMs, dataset } = distancesOf(problem);
+  const distances = distancesOf(problem);
   const faultModel = faultModelOf(problem);
   const nodeAvailability = 1 - (partitionProbability ?? PARTITION_PROBABILITY_DEFAULT);
   const failures = problem.failure_tolerance ?? defaultFailures(problem);
@@ -46,16 +46,14 @@ export function requirementsOf(problem: DistributedProblem): Requirements {
     failures,
     consistency: consistencyOf(problem),
     faultModel,
-    oneWayMs,
+    distances,
     nodeAvailability,
     defaults: [
       ...(problem.failure_tolerance === undefined ? [`failure_tolerance ${failures}`] : []),
       ...(problem.consistency_requirement === undefined && type !== 'consensus'
         ? [`consistency_requirement ${consistencyOf(problem)}`]
         : []),
-      ...(latencyMs === undefined
-        ? [`latency_ms ${oneWayMs}${dataset === undefined ? '' : ` (the farthest regions in ${dataset})`}`]
-        : []),
+      ...((latencyMs ?? distances.dataset) === undefined ? [`latency_ms ${distances.oneWayMs} (one-way)`] : []),
       ...(partitionProbability === undefined ? [`partition_probability ${PARTITION_PROBABILITY_DEFAULT}`] : []),
     ],
   };

@@ -4,10 +4,9 @@
  */
 
 import type { ScenarioId } from '../../../src/catalog/knowledge/entries.ts';
-import { formatNumber, plural } from '../../../src/kernel/format.ts';
+import { plural } from '../../../src/kernel/format.ts';
 import type { SolutionResult } from '../../../src/runtime/schemas/solution.ts';
-import { describeRuns, medianOf } from './describe-results.ts';
-import type { Observation } from './observe.ts';
+import { describeRuns } from './describe-results.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import {
   BYZANTINE_NODES,
@@ -17,7 +16,7 @@ import {
   OTHER_SCENARIOS,
   PARTITION,
 } from './simulate-group.ts';
-import { lastNodes, slowNodeDelayMs } from './simulation-request.ts';
+import { lastNodes } from './simulation-request.ts';
 
 type FailureScenario = SolutionResult['failure_scenarios'][number];
 
@@ -34,9 +33,9 @@ export function describeScenarios(group: ReplicaGroup, observations: GroupObserv
     if (cardBehavior === undefined) return [];
     const { behavior, recovery } = cardBehavior;
     const name = id === 'slow_leader' && group.sizes === undefined ? 'A node is slow but alive' : scenario;
-    const observation = observations.get(OTHER_SCENARIOS[id]);
-    const failoverNote = id === 'slow_leader' ? describeFailover(group, observation) : '';
-    return [{ scenario: name, behavior: `${behavior}${failoverNote}${describeRuns(observation)}`, recovery }];
+    return [
+      { scenario: name, behavior: `${behavior}${describeRuns(observations.get(OTHER_SCENARIOS[id]))}`, recovery },
+    ];
   });
   return [
     ...failureCountsOf(group).map((down) => nodeLoss(group, down, observations)),
@@ -46,63 +45,41 @@ export function describeScenarios(group: ReplicaGroup, observations: GroupObserv
   ];
 }
 
-/** Writes that beat the slow leader's delay must have gone through a new leader. */
-function describeFailover({ sizes, noticeMs, replicas }: ReplicaGroup, observation: Observation | undefined): string {
-  const slowByMs = slowNodeDelayMs(noticeMs);
-  const latencyMs =
-    observation?.runs.flatMap(({ writesDuringFault }) => writesDuringFault.map((write) => write.latencyMs)) ?? [];
-  if (sizes === undefined || replicas === 1 || latencyMs.length === 0 || medianOf(latencyMs) >= slowByMs) return '';
-  return ` With ${slowByMs} ms added to each message its heartbeats came too late, and another node took over.`;
+/** A group on some of the nodes is described by its own replicas, because the other groups may be unaffected. */
+function formatMembers(nodes: number, replicas: number): string {
+  return replicas < nodes ? `a key’s ${plural(replicas, 'replica')}` : plural(nodes, 'node');
 }
 
-export function lossScenario(down: number, nodes: number): string {
-  return `${down} of ${plural(nodes, 'node')} down`;
+export function lossScenario(down: number, nodes: number, replicas = nodes): string {
+  return `${down} of ${formatMembers(nodes, replicas)} down`;
 }
 
 /** Names one side of a partition by its size. */
-export function sideScenario(count: number, replicas: number, side = 'the side'): string {
-  return `Partition: ${side} with ${count} of ${plural(replicas, 'node')}`;
+export function sideScenario(count: number, nodes: number, replicas: number, side = 'the side'): string {
+  return `Partition: ${side} with ${count} of ${formatMembers(nodes, replicas)}`;
 }
 
 function nodeLoss(group: ReplicaGroup, down: number, observations: GroupObservations): FailureScenario {
-  const { behavior = '', recovery = 'Restart the nodes.' } = group.card.behaviors[scenarioOf(down, group)] ?? {};
+  const { card, nodes, replicas } = group;
+  const { behavior, recovery = 'Restart the nodes.' } = card.behaviors[scenarioOf(down, group)] ?? {};
+  const outcome = outcomeOf(group, replicas - down, `${replicas - down} up, `);
+  const explanation = behavior === undefined || down === replicas ? '' : ` ${behavior}`;
   return {
-    scenario: lossScenario(down, group.nodes),
-    outcome: outcome(group, down),
-    behavior: `${outcome(group, down)} ${behavior}${describeRuns(observations.get(nodesDown(down)))}`,
+    scenario: lossScenario(down, nodes, replicas),
+    outcome,
+    behavior: `${outcome}${explanation}${describeRuns(observations.get(nodesDown(down)))}`,
     recovery,
   };
 }
 
-/** States whether writes continue with `down` nodes down, with the number of live nodes and the number required. */
-function outcome(group: ReplicaGroup, down: number): string {
-  const { nodes, replicas, failures, writeQuorum, sizes } = group;
-  if (sizes !== undefined && replicas < nodes) {
-    return down <= failures
-      ? `Continues: every group of ${replicas} keeps its quorum of ${writeQuorum}.`
-      : `Groups with more than ${failures} of their ${replicas} replicas down stop (${formatNumber(Number((100 * unavailableGroupFraction(group, down)).toPrecision(3)))}% of them if replicas are spread at random); the other groups continue.`;
-  }
-  const up = nodes - down;
-  const needs = sizes === undefined ? `a write needs ${writeQuorum}` : `a quorum needs ${writeQuorum}`;
-  if (up < writeQuorum) return `Stops accepting writes: ${up} up, ${needs}.`;
-  const isLast = sizes !== undefined && up === writeQuorum && down > 0;
-  return `Continues${isLast ? ' with quorum' : ''}: ${up} up, ${needs}.`;
-}
-
-/** The chance that more than `failures` of a group's replicas are among the nodes that are down (hypergeometric). */
-function unavailableGroupFraction({ nodes, replicas, failures }: ReplicaGroup, down: number): number {
-  let share = 0;
-  for (let lost = failures + 1; lost <= Math.min(replicas, down); lost++) {
-    share += (binomial(down, lost) * binomial(nodes - down, replicas - lost)) / binomial(nodes, replicas);
-  }
-  return share;
-}
-
-function binomial(n: number, k: number): number {
-  if (k < 0 || k > n) return 0;
-  let value = 1;
-  for (let index = 1; index <= k; index++) value = (value * (n - k + index)) / index;
-  return value;
+/** States whether writes continue on `up` connected replicas, and how many they need. */
+function outcomeOf({ nodes, replicas, writeQuorum, sizes, isSticky }: ReplicaGroup, up: number, count = ''): string {
+  const needs = `${count}${sizes === undefined ? 'a write' : 'a quorum'} needs ${writeQuorum}`;
+  if (up < writeQuorum)
+    return `Stops accepting writes${replicas < nodes ? ' to the keys of these replicas' : ''}: ${needs}.`;
+  if (up === replicas) return `Continues: ${needs}.`;
+  if (isSticky) return `Continues only for the clients of these replicas: ${needs}.`;
+  return `Continues${sizes !== undefined && up === writeQuorum ? ' with quorum' : ''}: ${needs}.`;
 }
 
 function scenarioOf(down: number, { failures }: ReplicaGroup): ScenarioId {
@@ -113,20 +90,19 @@ function scenarioOf(down: number, { failures }: ReplicaGroup): ScenarioId {
 
 /** Splits the group into f replicas and the rest. Omitted if f = 0, since neither side could continue. */
 function partition(group: ReplicaGroup, observations: GroupObservations): FailureScenario[] {
-  const { card, replicas, failures, sizes, writeQuorum } = group;
+  const { card, nodes, replicas, failures } = group;
   if (failures === 0) return [];
   const minorityNodes = new Set(lastNodes(failures, replicas));
   const observation = observations.get(PARTITION);
   const { minority_partition: minority, majority_partition: majority } = card.behaviors;
   const side = (count: number, cardBehavior: typeof minority, isIn: (node: number) => boolean): FailureScenario => {
-    const needs = `${sizes === undefined ? 'a write' : 'a quorum'} needs ${writeQuorum}`;
-    const continues = sizes === undefined ? 'Continues' : 'Continues with quorum';
-    const sideOutcome = `${count < writeQuorum ? 'Stops accepting writes' : continues}: ${needs}.`;
+    const sideOutcome = outcomeOf(group, count);
     const { behavior = '', recovery = 'None needed.' } = cardBehavior ?? {};
     return {
       // With an even number of nodes, both sides may have the same size.
       scenario: sideScenario(
         count,
+        nodes,
         replicas,
         count === failures && cardBehavior === majority ? 'the other side' : undefined,
       ),
@@ -142,14 +118,14 @@ function partition(group: ReplicaGroup, observations: GroupObservations): Failur
 }
 
 function byzantineScenarios(
-  { card, nodes, failures }: ReplicaGroup,
+  { card, nodes, replicas, failures }: ReplicaGroup,
   observations: GroupObservations,
 ): FailureScenario[] {
   const observation = observations.get(BYZANTINE_NODES);
   if (observation === undefined) return [];
   return [
     {
-      scenario: `${failures} of ${plural(nodes, 'node')} ${failures === 1 ? 'is' : 'are'} Byzantine`,
+      scenario: `${failures} of ${formatMembers(nodes, replicas)} ${failures === 1 ? 'is' : 'are'} Byzantine`,
       behavior: `Continues: any two quorums of ${card.name} share an honest node, so no two honest nodes decide differently.${describeRuns(observation)}`,
       recovery: 'Replace the nodes that equivocated; their signed messages are the proof.',
     },

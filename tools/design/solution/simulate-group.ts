@@ -25,10 +25,10 @@ export function nodesDown(count: number): string {
   return `${plural(count, 'node')} down`;
 }
 
-/** The numbers of failed nodes to simulate: 0, 1, f, f + 1, and the smallest number that prevents writes. */
-export function failureCountsOf({ nodes, failures, writeQuorum, replicas }: ReplicaGroup): number[] {
-  const counts = [0, 1, failures, failures + 1, ...(replicas < nodes ? [] : [nodes - writeQuorum + 1])];
-  return [...new Set(counts)].filter((down) => down <= nodes).sort((a, b) => a - b);
+/** The numbers of failed replicas to simulate: 0, 1, f, f + 1, and the smallest number that prevents writes. */
+export function failureCountsOf({ failures, writeQuorum, replicas }: ReplicaGroup): number[] {
+  const counts = [0, 1, failures, failures + 1, replicas - writeQuorum + 1];
+  return [...new Set(counts)].filter((down) => down <= replicas).sort((a, b) => a - b);
 }
 
 /** Skips scenarios that the simulator does not support or that exceed the budget. */
@@ -39,7 +39,7 @@ export function simulateGroup(
   const cluster = isBrief ? undefined : groupClusterConfig(group);
   const observations = new Map<string, Observation>();
   if (cluster === undefined) return observations;
-  const scenarios = scenariosOf(group, cluster);
+  const scenarios = scenariosOf(group);
   for (const [index, [name, scenario, settings]] of scenarios.entries()) {
     const observation = observe({ ...cluster, settings: { ...cluster.settings, ...settings } }, scenario, budget);
     if (observation !== undefined) observations.set(name, observation);
@@ -50,10 +50,9 @@ export function simulateGroup(
 
 type NamedScenario = readonly [name: string, scenario: FaultScenario, settings?: ClusterConfig['settings']];
 
-function scenariosOf(group: ReplicaGroup, cluster: ClusterConfig): NamedScenario[] {
+function scenariosOf(group: ReplicaGroup): NamedScenario[] {
   const { failures, candidate } = group;
   const losses = failureCountsOf(group)
-    .filter((count) => count <= cluster.nodes)
     // Losing a single node matters most if it is the leader.
     .map(
       (count): NamedScenario => [

@@ -94,7 +94,7 @@ function faultsOf(scenario: FaultScenario, nodes: number, noticeMs: Milliseconds
         },
       ];
     case 'slow_leader':
-      return [{ kind: 'slow', ...span, nodes: ['leader'], delayMs: slowNodeDelayMs(noticeMs) }];
+      return [{ kind: 'slow', ...span, nodes: ['leader'], delayMs: noticeMs / 2 }];
     case 'crash_during_recovery': {
       // The node restarts, begins to catch up, and crashes again.
       const restartMs = noticeMs * (FAULTS_BEGIN + 3);
@@ -104,11 +104,6 @@ function faultsOf(scenario: FaultScenario, nodes: number, noticeMs: Milliseconds
       ];
     }
   }
-}
-
-/** The delay that a slow node adds to each message. */
-export function slowNodeDelayMs(noticeMs: Milliseconds): Milliseconds {
-  return noticeMs / 2;
 }
 
 /**

@@ -29,6 +29,7 @@ export const replication: Replication = {
     integer('maxSynchronousStandbys', 1, [1, STANDBYS_MAX])('is the largest number of synchronous standbys'),
     STORE.setting,
   ],
+  recommended: { synchronousReplication: true, minSynchronousStandbys: 1, maxSynchronousStandbys: 1 },
   alternatives: [STORE.alternative],
   impliedByName: { kubernetes: { store: 'external' }, k8s: { store: 'external' } },
   roles: { keeper: {}, etcd: { holdsData: false }, consul: { holdsData: false }, store: { holdsData: false } },

@@ -1,35 +1,23 @@
 /** Finds the measured distances between sites that are named after cloud regions or their zones. */
-import type { Milliseconds } from '../../../kernel/units.ts';
 import { regionOfSite } from '../../quorum/cloud-zones.ts';
-import { RTT_DATASETS, type RttDataset, regionRttMs } from './region-rtt.ts';
+import { RTT_DATASETS, type RttDataset } from './region-rtt.ts';
 
 export type Sites = Readonly<Record<string, number>>;
 
 export interface SiteRegions {
   readonly dataset: RttDataset;
-  /** The region of each node, in the order of the sites. */
-  readonly regions: readonly string[];
+  /** In the order of the sites. `region` is undefined if the dataset lacks the site. */
+  readonly sites: readonly { readonly name: string; readonly nodes: number; readonly region: string | undefined }[];
 }
 
-/** Undefined unless one dataset has every site, and they span several regions. No dataset measures between zones. */
-export function regionsOfSites(sites: Sites = {}): SiteRegions | undefined {
-  const regions = siteOfEachNode(sites).map((site) => regionOfSite(site.toLowerCase()) ?? '');
-  const dataset = (Object.keys(RTT_DATASETS) as RttDataset[]).find((each) =>
-    regions.every((region) => RTT_DATASETS[each].regions.includes(region)),
-  );
-  return dataset === undefined || new Set(regions).size < 2 ? undefined : { dataset, regions };
-}
-
-export function siteOfEachNode(sites: Sites): string[] {
-  return Object.entries(sites).flatMap(([site, count]) => Array.from({ length: count }, () => site));
-}
-
-/** For each region of a node, the round trips from one of its nodes to all other nodes, shortest first. */
-export function roundTripsOfRegions({ dataset, regions }: SiteRegions): Milliseconds[][] {
-  return [...new Set(regions)].map((from) =>
-    regions
-      .toSpliced(regions.indexOf(from), 1)
-      .map((to) => regionRttMs(dataset, from, to))
-      .sort((a, b) => a - b),
-  );
+/** Uses the dataset with the most regions of the sites. Undefined if none has two: no dataset measures between zones. */
+export function regionsOfSites(given: Sites = {}): SiteRegions | undefined {
+  const candidates = (Object.keys(RTT_DATASETS) as RttDataset[]).map((dataset) => {
+    const sites = Object.entries(given).map(([name, nodes]) => {
+      const named = regionOfSite(name.toLowerCase());
+      return { name, nodes, region: RTT_DATASETS[dataset].regions.find((region) => region === named) };
+    });
+    return { dataset, sites, known: new Set(sites.flatMap(({ region }) => region ?? [])).size };
+  });
+  return candidates.toSorted((a, b) => b.known - a.known).find(({ known }) => known > 1);
 }
