@@ -107,7 +107,7 @@ const MUTATIONS: Readonly<Partial<Record<ProblemName, readonly Mutation[]>>> = {
   partitions: [
     ['a quorum of one', withConfig({ quorum_size: 1 })],
     ['two replicas', withConfig({ replicas: 2 })],
-    ['too little data movement', withText(/[\d.]+% of the keys move/, '0.1% of the keys move')],
+    ['too little data movement', withText(/[\d.]+% of the copies move/, '0.1% of the copies move')],
   ],
   commit: [['no isolation', withProtocol('Saga')]],
 };
