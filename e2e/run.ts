@@ -43,6 +43,7 @@ import { serverChecks } from './server.ts';
 import { serviceOracleChecks } from './service-oracle.ts';
 import { serviceTimerChecks } from './service-timers.ts';
 import { serviceVendorChecks } from './service-vendors.ts';
+import { settingListChecks } from './setting-lists.ts';
 import { shutdownChecks } from './shutdown.ts';
 import { storeBugChecks } from './store-bugs.ts';
 import { storeChecks } from './stores.ts';
@@ -75,6 +76,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   server: serverChecks,
   sweep: sweepChecks,
   products: productChecks,
+  'setting-lists': settingListChecks,
   install: installChecks,
   linux: linuxChecks,
   container: containerChecks,

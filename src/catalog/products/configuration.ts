@@ -1,7 +1,10 @@
-/** The parts of a product's configuration reference that a model lacks, but that can affect an answer. */
+/** The classes of the settings that a product's model lacks. A name without a class decides every topic. */
 import type { SettingValue, SettingValues } from '../../engines/protocols/settings.ts';
 
-/** The question that a setting affects. `roles` describe one member, which its file does not identify. */
+/**
+ * The question that a setting affects. `roles` describe one member, which its file does not identify. `timing` is the
+ * length of an outage after a failure, and `planned failover` the effect of a clean shutdown or a switchover.
+ */
 export type Topic =
   | 'availability'
   | 'roles'
@@ -10,11 +13,12 @@ export type Topic =
   | 'reads'
   | 'timing'
   | 'automatic failover'
+  | 'planned failover'
   | 'reconfiguration'
   | 'voter cleanup';
 
 /**
- * Maps names, separated by spaces, to the values for which the model is right, such as the default. In a name, `*`
+ * Maps names, separated by spaces, to the values for which the model is right, besides the default. In a name, `*`
  * matches any text and `#` a number.
  */
 type DecisiveSettings = Readonly<Record<string, RegExp>>;
@@ -23,8 +27,12 @@ export interface Configuration {
   /** The URL of the reference. */
   readonly source: string;
   readonly decisive: { readonly [topic in Topic]?: DecisiveSettings };
-  /** Settings that only resemble a modeled or decisive one, in the same syntax. */
-  readonly unrelated?: string;
+  /** The names that affect no topic, in the same syntax. A decisive name has priority. */
+  readonly harmless: string;
+  /** The real defaults of the decisive settings. `name@3.4` is the default of an older release. */
+  readonly defaults?: Readonly<Record<string, string>>;
+  /** Prefixes of these names, besides those in `setting-sections.ts`. */
+  readonly sections?: string;
   /** Replaces a setting whose name or value contains others. Returns undefined for an ordinary one. */
   readonly expand?: (name: string, value: string) => SettingValues | undefined;
   /** Directives that a file may repeat, each time adding to a list. As a flag without a value, one is empty. */
@@ -50,7 +58,8 @@ export interface ListedMember {
   readonly traits?: { readonly votes?: number; readonly witness?: boolean; readonly priority?: number };
 }
 
-export const UNSET = /^$/;
+/** Only the default, or no value at all. */
+export const DEFAULT = /^$/;
 export const OFF = /^(?:false|off|no|0)$/i;
 export const ON = /^(?:true|on|yes|1)$/i;
 export const POSITIVE = /^[1-9]\d*$/;

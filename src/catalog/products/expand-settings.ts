@@ -10,11 +10,10 @@ const ASSIGNMENT = /^\s*(?:-D|--?)?([A-Za-z][\w.-]*)(?:\s*=\s*|:?\s+|,|$)(.*)/;
 
 export function expandSettings(productId: string, given: SettingValues): SettingValues {
   const { configuration } = productById(productId);
-  if (configuration === undefined) return given;
   const settings = new Map<string, SettingValue>();
   for (const [path, text] of Object.entries(given)) {
-    const parts = partsOf(path.replace(CONTAINER, ''), text, configuration.lists).flatMap(([name, value]) =>
-      Object.entries(configuration.expand?.(name, String(value)) ?? { [name]: value }),
+    const parts = partsOf(path.replace(CONTAINER, ''), text, configuration?.lists).flatMap(([name, value]) =>
+      Object.entries(configuration?.expand?.(name, String(value)) ?? { [name]: value }),
     );
     for (const [name, value] of parts) {
       // A second value gets a known prefix, so that reading a modeled setting reports the conflict.

@@ -35,7 +35,7 @@ export interface Product extends Partial<Facets> {
   readonly manages?: string;
   /** Set if the product has the SQL and local transactions of another database, but not necessarily its XA support. */
   readonly isSqlCompatible?: true;
-  /** Without it, any unrecognized setting withholds a verdict. */
+  /** Without it, only the modeled settings and those in `common-settings.ts` have a class. */
   readonly configuration?: Configuration;
   readonly timeoutGuides?: readonly TimeoutGuide[];
   readonly runbookScope?: RunbookScope;

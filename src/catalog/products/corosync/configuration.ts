@@ -1,11 +1,11 @@
 import {
   type Configuration,
   countedMembers,
+  DEFAULT,
   type Entry,
   type ListedMember,
   OFF,
   recordsOf,
-  UNSET,
 } from '../configuration.ts';
 
 export const configuration: Configuration = {
@@ -13,11 +13,15 @@ export const configuration: Configuration = {
   decisive: {
     availability: {
       'last_man_standing auto_tie_breaker allow_downscale': OFF,
-      'expected_votes quorum.device.*': UNSET,
+      'expected_votes quorum.device.*': DEFAULT,
+      'quorum.provider': /^corosync_votequorum$/,
       'no-quorum-policy': /^stop$/,
     },
+    timing: { 'totem.token* totem.consensus totem.join': DEFAULT },
     roles: { quorum_votes: /^1$/ },
   },
+  harmless: `totem.version totem.config_version totem.crypto_* totem.secauth totem.transport totem.ip_version totem.link_mode
+    totem.interface.* nodelist.*nodeid nodelist.*ring#_addr`,
   memberList: {
     names: /^nodelist\.(?:node\.)?(?:\d+\.)?(?:node\.)?(?:name|ring0_addr|quorum_votes)$|expected_votes$/,
     parse: parseNodes,

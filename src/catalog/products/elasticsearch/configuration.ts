@@ -1,4 +1,4 @@
-import { type Configuration, itemsOf, OFF, ON, UNSET } from '../configuration.ts';
+import { type Configuration, DEFAULT, itemsOf, OFF, ON } from '../configuration.ts';
 
 export const configuration: Configuration = {
   source:
@@ -10,7 +10,7 @@ export const configuration: Configuration = {
       'blocks.read blocks.write blocks.read_only blocks.read_only_allow_delete': OFF,
       auto_expand_replicas: OFF,
       'allocation.enable': /^all$/,
-      'allocation.awareness.force.* allocation.include.* allocation.exclude.* allocation.require.*': UNSET,
+      'allocation.awareness.force.* allocation.include.* allocation.exclude.* allocation.require.*': DEFAULT,
       total_shards_per_node: /^-1$/,
       // Before 7.0, the master quorum is 1 by default.
       'image imageTag tag version': /^(?!(?:.*:)?[56]\.)/,
@@ -22,13 +22,16 @@ export const configuration: Configuration = {
     },
     durability: { 'translog.durability': /^request$/i },
     timing: {
-      'cluster.election.* cluster.fault_detection.* discovery.zen.fd.*': UNSET,
+      'cluster.election.* cluster.fault_detection.* discovery.zen.fd.*': DEFAULT,
       'cluster.publish.timeout': /^30s$/,
       'cluster.follower_lag.timeout': /^90s$/,
     },
     reconfiguration: { auto_shrink_voting_configuration: ON },
   },
-  unrelated: '_tier_preference',
+  harmless: `path.* network.* http.* transport.* node.attr.* bootstrap.memory_lock xpack.security.* xpack.license.*
+    xpack.ml.* plugins.security.* discovery.seed_* discovery.zen.ping.unicast.hosts gateway.* action.* indices.*
+    thread_pool.* *number_of_shards *refresh_interval index.codec index.mapping.* *_tier_preference
+    opensearch.experimental.feature.* opensearch.experimental.optimization.* disable_*_plugin disable_install_demo_config`,
   // An empty list of roles is not the default: it makes the node coordinating only.
   expand: (name, value) => (name === 'node.roles' && value === '' ? { [name]: 'none' } : undefined),
   memberList: {

@@ -1,15 +1,17 @@
-import { type Configuration, OFF, ON, POSITIVE, UNSET } from '../configuration.ts';
+import { type Configuration, DEFAULT } from '../configuration.ts';
+import defaults from './defaults.json' with { type: 'json' };
+import { HARMLESS_PARAMETERS, PARAMETERS } from './parameters.ts';
 
 export const configuration: Configuration = {
   source: 'https://www.postgresql.org/docs/15/runtime-config-replication.html',
   decisive: {
+    ...PARAMETERS,
     availability: {
-      wal_level: /^(?!minimal)/i,
-      max_wal_senders: POSITIVE,
-      recovery_min_apply_delay: OFF,
+      ...PARAMETERS.availability,
       // These show that a cluster manager decides the failover.
-      'synchronous_mode* synchronous_node_count failsafe_mode maximum_lag_on_failover': UNSET,
+      'synchronous_mode* synchronous_node_count failsafe_mode maximum_lag_on_failover': DEFAULT,
     },
-    durability: { 'fsync full_page_writes': ON },
   },
+  harmless: HARMLESS_PARAMETERS,
+  defaults,
 };

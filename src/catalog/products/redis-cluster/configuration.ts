@@ -1,9 +1,11 @@
-import { type Configuration, OFF, ON } from '../configuration.ts';
-import { expandShutdownDirective, SNAPSHOT_SWITCHES, unsaved } from '../redis/shutdown.ts';
+import { type Configuration, DEFAULT, OFF, ON } from '../configuration.ts';
+import { SERVER, SERVER_DECISIVE } from '../redis/server-settings.ts';
 
 export const configuration: Configuration = {
   source: 'https://github.com/redis/redis/blob/7.0/redis.conf',
+  ...SERVER,
   decisive: {
+    ...SERVER_DECISIVE,
     availability: {
       'cluster-enabled': ON,
       'min-replicas-to-write min-slaves-to-write': OFF,
@@ -11,10 +13,7 @@ export const configuration: Configuration = {
     },
     roles: { 'cluster-replica-no-failover cluster-slave-no-failover': OFF },
     'automatic failover': { 'cluster-replica-no-failover cluster-slave-no-failover': OFF },
-    durability: { waitaof: OFF, ...SNAPSHOT_SWITCHES },
-    reads: { 'replica-read-only slave-read-only replica-serve-stale-data slave-serve-stale-data': ON },
+    reconfiguration: { 'cluster-allow-replica-migration cluster-migration-barrier': DEFAULT },
   },
-  expand: expandShutdownDirective,
-  lists: ['save'],
-  unsaved,
+  harmless: `${SERVER.harmless} replica-priority slave-priority rename-command*`,
 };

@@ -1,23 +1,33 @@
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
-import { type Configuration, OFF, ON, POSITIVE, UNSET } from '../configuration.ts';
-import { expandShutdownDirective, SNAPSHOT_SWITCHES, unsaved } from '../redis/shutdown.ts';
+import { type Configuration, DEFAULT, OFF, ON, POSITIVE } from '../configuration.ts';
+import { SERVER, SERVER_DECISIVE } from '../redis/server-settings.ts';
 
 export const configuration: Configuration = {
   source: 'https://github.com/redis/redis/blob/7.0/sentinel.conf',
+  ...SERVER,
   decisive: {
+    ...SERVER_DECISIVE,
     availability: {
       'cluster-enabled': OFF,
       'min-replicas-max-lag min-slaves-max-lag': POSITIVE,
-      'sentinel.monitor': UNSET,
+      'monitor*': DEFAULT,
+      'sentinel.enabled': ON,
+      architecture: /^replication$/,
+      // Sentinel needs these commands for a failover.
+      'rename-command disableCommands':
+        /^(?!.*\b(?:config|slaveof|replicaof|info|multi|exec|client|ping|subscribe|publish)\b)/i,
     },
     roles: { 'replica-priority slave-priority': POSITIVE },
-    durability: { waitaof: OFF, ...SNAPSHOT_SWITCHES },
-    reads: { 'replica-read-only slave-read-only replica-serve-stale-data slave-serve-stale-data': ON },
-    timing: { 'master-reboot-down-after-period primary-reboot-down-after-period': OFF, 'min-slaves-max-lag': /^10$/ },
+    timing: {
+      ...SERVER_DECISIVE.timing,
+      'master-reboot-down-after-period primary-reboot-down-after-period': OFF,
+      'parallel-syncs*': /(?:^|\s)1$/,
+    },
   },
-  expand: (name, value) => expandShutdownDirective(name, value) ?? expandDirectives(name, value),
-  lists: ['save'],
-  unsaved,
+  harmless: `${SERVER.harmless} cluster-* announce-* resolve-hostnames auth-pass* auth-user* sentinel-pass *-script*
+    deny-scripts-reconfig myid known-* *-epoch* master_set master_name`,
+  sections: 'master replica',
+  expand: (name, value) => SERVER.expand(name, value) ?? expandDirectives(name, value),
 };
 
 const DIRECTIVE =

@@ -1,13 +1,33 @@
-import { type Configuration, type Entry, type ListedMember, OFF, ON, UNSET } from '../configuration.ts';
+import { type Configuration, DEFAULT, type Entry, type ListedMember, OFF, ON } from '../configuration.ts';
+import defaults from './defaults.json' with { type: 'json' };
 
 export const configuration: Configuration = {
   source: 'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html',
   decisive: {
-    availability: { 'group.# oraclePath': UNSET, 'weight.#': /^1$/, 'readonlymode.enabled': OFF },
-    roles: { peerType: /^participant$/i },
-    durability: { forceSync: ON },
-    timing: { cnxTimeout: /^5000$/, 'fastleader.*': UNSET },
+    availability: { 'group.# oraclePath electionAlg': DEFAULT, 'weight.#': /^1$/, 'readonlymode.enabled': OFF },
+    roles: { peerType: /^participant$/i, 'server.# servers': /^(?!.*observer)/i },
+    durability: { 'forceSync db.autocreate': ON, 'snapshot.trust.empty test.* testingonly.*': OFF },
+    timing: {
+      cnxTimeout: /^5000$/,
+      'fastleader.minNotificationInterval': /^200$/,
+      'fastleader.maxNotificationInterval quorumCnxnTimeoutMs connectToLearnerMasterLimit': DEFAULT,
+      'leaderConnectDelayDuringRetryMs leader.maxTimeToWaitForEpoch multiAddress.reachability*': DEFAULT,
+      '*.closeSocketAsync learner.asyncSending multiAddress.enabled tcpKeepAlive': OFF,
+    },
+    reconfiguration: { standaloneEnabled: DEFAULT },
   },
+  // An observer neither votes nor acknowledges, and the timeout of a session does not delay an election.
+  harmless: `4lw.* fourlw* admin* allow_anonymous_login *Authentication* enableEagerACLCheck sessionRequireClientSASLAuth
+    audit.* autopurge.* bitHashCacheSize client.*
+    closeSessionTxn.* commitLogCount commitProcessor.* configuration connection_throttle_* *datadir.autocreate digest.*
+    disableAutoWatchReset electionPortBindRetry emulate353TTLNodes enforceQuota extendedTypesEnabled flushDelay
+    follower.skipLearner* forceSnapshotSync forward_learner_* globalOutstandingLimit intBuffer* jute.maxbuffer kinit largeRequest*
+    leader.maxConcurrent* leaderServes localSessions* max*Cnxns maxInProcessing* *SessionTimeout maxWriteQueuePollTime
+    messageTracker.* my_id netty.* nio.* observer.* observerMaster* pathStats.* portUnification preAllocSize
+    quorum.cnxn.threads.size quorumListenOnAllIPs listenOnAllIPs request.timeout request_stale_* request_throttle*
+    security.* serializeLastProcessedZxid.* server.principal server.realm serverCnxnFactory snap* syncEnabled
+    throttled_op_wait_time txnLogSizeLimitInKb version watchManagerName watcherClean* znode.container.*`,
+  defaults,
   memberList: { names: /(?:^|\.)server\.\d+$|^zoo(?:keeper)?_servers$/i, parse: parseServers },
 };
 
