@@ -24,6 +24,7 @@ test.each<[string, number, object, object, string]>([
   ['postgresql', 3, {}, { wal_level: 'minimal' }, 'violated unknown'],
   ['corosync', 1, {}, { 'quorum.last_man_standing': 1 }, 'violated unknown'],
   ['etcd 3.4', 3, {}, { DAEMON_ARGS: '--force-new-cluster' }, 'holds unknown'],
+  ['etcd 3.7', 3, {}, { 'force-new-cluster': true }, 'holds unknown'],
   ['nats', 3, {}, { num_replicas: 3 }, 'unknown holds'],
   ['opensearch', 3, {}, { 'cluster.no_cluster_manager_block': 'all' }, 'holds unknown'],
   ['galera', 3, { wsrep_provider: 'none' }, { wsrep_provider: '/usr/lib/libgalera_smm.so' }, 'unknown holds'],
@@ -103,7 +104,7 @@ test.each<[string, object, object, string, string]>([
   ['mongodb', {}, { priority: 0.5 }, 'holds', 'not used'],
   ['mongodb', {}, { newlyAdded: true }, 'unknown', 'newlyAdded'],
   ['elasticsearch', {}, { 'index.blocks.write': true }, 'unknown', 'blocks.write'],
-  ['patroni', {}, { sync_mode: true }, 'unknown', 'means synchronous_mode'],
+  ['patroni', {}, { sync_mode: true }, 'unknown', 'sync_mode is not modeled'],
   ['patroni', {}, { failsafe_mode: false, scope: null }, 'holds', 'not used'],
   [
     'mongodb',
@@ -136,6 +137,43 @@ test.each([
     verdict,
   });
 });
+
+const COMPOSE = {
+  image: 'registry.example/server:latest',
+  container_name: 'node1',
+  restart: 'unless-stopped',
+  ports: ['9000:9000'],
+  volumes: ['data:/var/lib/data'],
+  networks: ['backend'],
+  depends_on: { setup: { condition: 'service_completed_successfully' } },
+  healthcheck: { test: ['CMD', 'true'], interval: '10s', retries: 5 },
+  deploy: { resources: { limits: { memory: '2g' } } },
+  environment: ['TZ=UTC', 'JAVA_OPTS=-Xms1g -Xmx1g'],
+};
+const HELM = {
+  replicaCount: 3,
+  image: { repository: 'server', pullPolicy: 'IfNotPresent' },
+  auth: { enabled: true, existingSecret: 'credentials' },
+  persistence: { enabled: true, storageClass: 'ssd', size: '8Gi', accessModes: ['ReadWriteOnce'] },
+  resources: { requests: { cpu: '500m' } },
+  podAntiAffinityPreset: 'hard',
+  livenessProbe: { initialDelaySeconds: 60, timeoutSeconds: 5 },
+  podSecurityContext: { fsGroup: 1001 },
+  terminationGracePeriodSeconds: 60,
+  service: { type: 'ClusterIP' },
+  metrics: { enabled: true, serviceMonitor: { interval: '30s' } },
+  pdb: { create: true, minAvailable: 2 },
+};
+
+test.each(['etcd', 'zookeeper', 'mongodb', 'patroni', 'consul', 'nomad', 'rqlite', 'clickhouse-keeper'])(
+  'a Compose service or the values of a chart leave the verdict for %s',
+  async (system) => {
+    for (const settings of [{ services: { node1: COMPOSE } }, HELM]) {
+      const result = await call('analyze_quorum', { system, node_count: 3, failure_tolerance: 1, settings });
+      expect(result.verdict, String(result.summary)).toBe('holds');
+    }
+  },
+);
 
 test.each<unknown>([
   { requirepass: 'hunter2', superuser: { password: 'hunter2' }, 'sasl.jaas.config': 'x hunter2', encrypt: 'hunter2' },

@@ -2,7 +2,8 @@
 const printAll = (prefix, values) => {
   for (const [name, value] of Object.entries(values)) {
     const isScalar = Object(value) !== value || value._bsontype === 'Long';
-    print(`${prefix}${name}\t${isScalar ? (value ?? '') : ''}`);
+    const isLocal = /^(?:host|saslHostName)$|Path$/.test(name);
+    print(`${prefix}${name}\t${isScalar && !isLocal ? (value ?? '') : ''}`);
   }
 };
 rs.initiate();

@@ -162,7 +162,7 @@ function zookeeperSettings(source: string): Row[] {
     ...source.split(/^package /m).flatMap(propertyDefaults),
     ...rowsOf(source, /"(zookeeper\.[\w.]*\w)"/g),
   ];
-  const parser = /^public class QuorumPeerConfig [^]*?^}/m.exec(source)?.[0] ?? '';
+  const parser = /^public class QuorumPeerConfig .*?^}/ms.exec(source)?.[0] ?? '';
   const keys = rowsOf(parser, /key\.equals\("([\w.]+)"\)/g).map(
     ([name]): Row => [name, new RegExp(` ${name} = (-?\\d+|true|false);\\n`).exec(parser)?.[1]],
   );

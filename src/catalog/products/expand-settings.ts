@@ -29,6 +29,7 @@ function partsOf(name: string, value: SettingValue, lists: readonly string[] = [
   if (typeof value !== 'string') return [[name, value]];
   const text = unquote(value);
   const isFile = text.includes('\n');
+  if (isFile && !/^[ \t]*[^\s#]/m.test(text)) return [];
   if (!COMPOUND_NAME.test(name) || !/[=\n]|(?:^|[\s,])-/.test(text)) return [[name, text]];
   const pieces = text.split(isFile ? /\n|\s(?=--)/ : /[;?&]|[\s,](?=-[-a-z])|\s(?=[\w.]+=)/i);
   const parts = pieces.flatMap((piece): Entry[] => {

@@ -44,7 +44,8 @@ export function classOf(productId: string, name: string): SettingClass | undefin
     noneIf(keys.some((key) => harmless.test(key))) ??
     deciding(rules, tails) ??
     deciding(commonClasses().rules, [...keys, ...tails]) ??
-    noneIf(configuration?.memberList?.names.test(name) === true || commonClasses().harmless.test(wordsOf(name)))
+    noneIf(configuration?.memberList?.names.test(name) === true) ??
+    noneIf(commonClasses().harmless.test(wordsOf(name)) || keys.some((key) => /^(?:name|id)$/.test(key)))
   );
 }
 
@@ -78,10 +79,10 @@ function rulesOf(decisive: Configuration['decisive']): Rule[] {
 }
 
 function compile(names: string): RegExp {
-  // Beside a separator, `*` needs some text: `*_cache_*` does not match `cache`.
+  // An outer `*` beside a separator needs some text: `*_cache_*` does not match `cache`.
   const keys =
     names
-      .replaceAll(/(?<=[._-])\*|\*(?=[._-])/g, '?*')
+      .replaceAll(/(?<=[._-])\*(?!\S)|(?<!\S)\*(?=[._-])/g, '?*')
       .match(/\S+/g)
       ?.map(nameKey) ?? [];
   const source = keys.join('|').replaceAll('?', '.').replaceAll('*', '.*').replaceAll('#', '\\d+');

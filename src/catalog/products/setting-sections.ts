@@ -15,7 +15,7 @@ const OWN: Readonly<Record<string, string>> = {
   'kubernetes-lease': 'leaderElection',
   nats: 'jetstream',
   nomad: 'server',
-  rabbitmq: 'arguments definition',
+  rabbitmq: 'arguments definition clustering',
   'redis-cluster': 'valkey',
   'redis-sentinel': 'valkey',
   tikv: 'raftstore',

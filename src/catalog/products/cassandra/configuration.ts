@@ -37,7 +37,7 @@ export const configuration: Configuration = {
     allocate_tokens_* allow_auto_snapshot allow_*_udfs allow_filtering_enabled
     client_error_* compressed_read_* alter_table_enabled authenticator* authorizer* *_authenticator* *_authorizer* auto_hints_*
     auto_optimise_* auto_snapshot* autocompaction_* automatic_sstable_upgrade available_processors back_pressure_*
-    batchlog_* bloom_filter_* buffer_pool_* caching* cas_contention_* cdc* check_for_duplicate_* column_index_* comment
+    batchlog_* bloom_filter_* buffer_pool_* cache_load_* caching* cas_contention_* cdc* check_for_duplicate_* column_index_* comment
     commitlog_* compact* concurrent_* consecutive_message_* corrupted_tombstone_strategy counter_write_* cql_start_time
     crc_check_chance cross_node_timeout crypto_provider* data_disk_usage_* datacenter dc rack local_dc local-datacenter
     prefer_local default_compaction* default_secondary_index* default_time_to_live *denylist* diagnostic_events_*
@@ -52,9 +52,10 @@ export const configuration: Configuration = {
     paxos_purge_* paxos_repair_* periodic_commitlog_* permissions_* range_request_* range_tombstone_* read_before_write_*
     read_thresholds_enabled repair_* report_unconfirmed_* role_manager* roles_* rpc_* secondary_indexes_enabled seeds
     seed_provider* severity_during_decommission simplestrategy_enabled skip_stream_* slow_query_* snapshot_* sstable*
-    start_rpc startup_checks* storage_compatibility_mode stream* table_properties_* thrift_* top_partitions_enabled trace*
+    request_scheduler start_rpc startup_checks* storage_compatibility_mode stream* table_properties_* thrift_* top_partitions_enabled trace*
     trickle_fsync* truncate_request_* uncompressed_tables_enabled use_creation_time_* use_deterministic_* use_offheap_* use_statements_enabled
     user_timestamps_enabled uuid_sstable_*
-    validation_preview_* vector_type_enabled windows_timer_interval zero_ttl_* load_balancing_policy* reconnection_policy*`,
+    validation_preview_* vector_type_enabled windows_timer_interval zero_ttl_* load_balancing_policy* reconnection_policy* dynamicSeedDiscovery.* seedCount enableUDF persistence.commitLog* oneshot`,
   defaults,
+  sections: 'cluster',
 };

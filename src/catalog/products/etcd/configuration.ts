@@ -5,7 +5,7 @@ export const configuration: Configuration = {
   source: 'https://github.com/etcd-io/etcd/blob/0263597ba84f65047948141696be926e53aa2429/server/etcdmain/help.go',
   decisive: {
     availability: {
-      'force-new-cluster disaster-recovery disasterRecovery.enabled': OFF,
+      'force-new-cluster disaster-recovery disasterRecovery.enabled startFromSnapshot.enabled': OFF,
       'feature-gates':
         /^(?:(?:InitialCorruptCheck|CompactHashCheck|LeaseCheckpoint\w*|StopGRPCServiceOnDefrag)=\w+,?)+$/,
     },
@@ -20,7 +20,7 @@ export const configuration: Configuration = {
     enable-lease-checkpoint* enable-log-rotation enable-v2* grpc-keepalive-* host-whitelist initial-cluster*
     log-* max-concurrent-streams max-request-bytes max-snapshots max-txn-ops max-wals memory-mlock peer-skip-client-*
     proxy-*-timeout proxy-failure-wait proxy-refresh-interval quota-backend-bytes snapshot-* socket-reuse-*
-    stop-grpc-service-on-defrag txn-mode-write-with-shared-buffer v2-deprecation warning-* watch-progress-* etcdctl_api`,
+    stop-grpc-service-on-defrag txn-mode-write-with-shared-buffer v2-deprecation warning-* watch-progress-* etcdctl_api defrag.* preUpgradeJob.*`,
   defaults,
   sections: 'experimental',
   memberList: {

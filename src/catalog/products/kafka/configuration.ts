@@ -5,10 +5,10 @@ export const configuration: Configuration = {
   source: 'https://kafka.apache.org/41/documentation.html#configuration',
   decisive: {
     // A transaction also needs the topic of the transaction log.
-    availability: { 'replica-assignment *placement.constraints transactional.id': DEFAULT },
+    availability: { 'replica-assignment *placement.constraints transactional.id': DEFAULT, 'provisioning.topics*': DEFAULT },
     // A Strimzi node pool has roles, and its replicas are nodes.
-    roles: { roles: DEFAULT },
-    placement: { 'cordoned.log.dirs': DEFAULT },
+    roles: { roles: DEFAULT, 'controller.controllerOnly broker.replicaCount': OFF },
+    placement: { 'cordoned.log.dirs': DEFAULT, 'brokerRackAwareness.enabled': OFF },
     reads: { 'replica.selector.class isolation.level enable.idempotence': DEFAULT },
     timing: {
       // The modeled timers are those of KRaft.
@@ -46,12 +46,14 @@ export const configuration: Configuration = {
     transaction.state.log.segment.bytes transaction.two.phase.* transactional.id.expiration.ms unstable.*.enable
     inter.broker.protocol.version metadataVersion zookeeper.connection.timeout.ms *storage.replication.factor
     *standby.replicas confluent.*.replication.factor confluent.*.replicas confluent.*.min.isr confluent.support.*
-    entityOperator.* enable_kraft`,
+    entityOperator.* enable_kraft kraftVersion *.minId *.logPersistence.* brokerRackAwareness.azure* provisioning.enabled provisioning.waitForKafka provisioning.useHelmHooks provisioning.numPartitions provisioning.parallel provisioning.replicationFactor lowercaseOutput* whitelistObjectNames`,
   defaults,
   sections: 'consumer',
   expand: (name, value) => {
     // Strimzi's replicas are brokers, and not the replication factor.
     if (/^(?:spec\.)?kafka\.replicas$/.test(name)) return { brokers: value };
+    // The controllers of Bitnami's chart are also its brokers.
+    if (name === 'controller.replicaCount') return { brokers: value, 'process.roles': 'broker,controller' };
     return value === '' && /voters$|roles$/i.test(name) ? {} : undefined;
   },
   memberList: { names: /^brokers$/, parse: countedMembers, isPartial: true },

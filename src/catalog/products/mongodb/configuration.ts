@@ -14,7 +14,7 @@ export const configuration: Configuration = {
       architecture: /^replicaset$/i,
     },
     roles: {
-      'arbiterOnly hidden newlyAdded secondaryDelaySecs slaveDelay': OFF,
+      'arbiterOnly hidden hidden.enabled newlyAdded secondaryDelaySecs slaveDelay': OFF,
       '*maintenanceMode recoverFromOplogAsStandalone recoverToOplogTimestamp startupRecoveryForRestore': OFF,
       'repair restore serverless shutdown upgrade validate': OFF,
       priority: /^[\d.]*[1-9]/,
@@ -22,7 +22,7 @@ export const configuration: Configuration = {
       votes: /^1$/,
     },
     durability: {
-      'writeConcernMajorityJournalDefault journal.enabled storage.journal.enabled j journal writeConcern.j': ON,
+      'writeConcernMajorityJournalDefault journal.enabled storage.journal.enabled enableJournal j journal writeConcern.j': ON,
       'nojournal allowUnsafeUntimestampedWrites skipCorruptDocumentsWhenCloning': OFF,
       'storage.engine': /^wiredTiger$/i,
       '*configString wiredTigerEngineRuntimeConfig': /^(?!.*(?:log|sync|memory))/,
@@ -83,7 +83,7 @@ export const configuration: Configuration = {
     enableTrace enableUtf8Validation family fieldsAsRaw forceServerObjectId fsync hints ignoreUndefined keepAliveInitialDelay
     key lookup maxAdaptiveRetries maxConnecting maxIdleTimeMS minDHSize monitorCommands noDelay passphrase pfx pkFactory
     promote* pskCallback raw rejectUnauthorized requestOCSP retryReads retryWrites runtimeAdapters secureContext
-    secureProtocol serializeFunctions serverApi servername srv* useBigInt64 waitQueueTimeoutMS`,
+    secureProtocol serializeFunctions serverApi servername srv* useBigInt64 waitQueueTimeoutMS useStatefulSet replicaSetHostnames enableIPv6 disableSystemLog disableJavascript replicaSetConfigurationSettings.enabled hidden.replicaCount`,
   defaults,
   sections: 'setParameter mongo',
   expand: (name, value) => {

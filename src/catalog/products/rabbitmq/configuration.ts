@@ -6,8 +6,8 @@ export const configuration: Configuration = {
     availability: {
       'pause_if_all_down.* target_group_size x-initial-cluster-size': DEFAULT,
       'ha-promote-on-failure': /^always$/,
-      'durable queue_types.quorum.enabled': ON,
-      exclusive: OFF,
+      'clustering.enabled durable queue_types.quorum.enabled': ON,
+      'exclusive forceBoot': OFF,
     },
     placement: { member_placement_tag: DEFAULT },
     timing: { 'adaptive_failure_detector.*': DEFAULT },
@@ -16,7 +16,7 @@ export const configuration: Configuration = {
   },
   harmless: `listeners.* management.* default_user* default_pass default_vhost default_permissions.* loopback_users* log.*
     cluster_formation.* vm_memory_* disk_free_limit* *erlang_cookie nodename use_longname channel_max frame_max heartbeat
-    consumer_timeout prefetch* load_definitions plugins x-max-length* x-message-ttl x-dead-letter-* x-delivery-limit`,
+    consumer_timeout prefetch* load_definitions plugins x-max-length* x-message-ttl x-dead-letter-* x-delivery-limit ulimitNofiles memoryHighWatermark.* queue_leader_locator extraPlugins addressType rebalance loadDefinition.* tcp_listen_options.* total_memory_*`,
   memberList: {
     names: /classic_config\.nodes/,
     parse: (entries) => itemsOf(entries).map((id) => ({ id })),

@@ -1,5 +1,5 @@
 import type { SettingValues } from '../../../engines/protocols/settings.ts';
-import { type Configuration, DEFAULT, OFF, ON, POSITIVE } from '../configuration.ts';
+import { type Configuration, countedMembers, DEFAULT, OFF, ON, POSITIVE } from '../configuration.ts';
 import { SERVER, SERVER_DECISIVE } from '../redis/server-settings.ts';
 
 export const configuration: Configuration = {
@@ -17,16 +17,19 @@ export const configuration: Configuration = {
       'rename-command disableCommands':
         /^(?!.*\b(?:config|slaveof|replicaof|info|multi|exec|client|ping|subscribe|publish)\b)/i,
     },
-    roles: { 'replica-priority slave-priority': POSITIVE },
+    roles: { 'replica-priority slave-priority': POSITIVE, 'master.count': /^1$/, 'externalMaster.enabled': OFF },
+    'planned failover': { ...SERVER_DECISIVE['planned failover'], redisShutdownWaitFailover: DEFAULT },
     timing: {
+      'automateClusterRecovery replicaSyncCheck': OFF,
       ...SERVER_DECISIVE.timing,
       'master-reboot-down-after-period primary-reboot-down-after-period': OFF,
       'parallel-syncs*': /(?:^|\s)1$/,
     },
   },
   harmless: `${SERVER.harmless} cluster-* announce-* resolve-hostnames auth-pass* auth-user* sentinel-pass *-script*
-    deny-scripts-reconfig myid known-* *-epoch* master_set master_name`,
+    deny-scripts-reconfig myid known-* *-epoch* master_set master_name useHostnames nameResolution* getMasterTimeout masterService.* sentinel.persistence.*`,
   sections: 'master replica',
+  memberList: { names: /^replica\.replicaCount$/, parse: countedMembers },
   expand: (name, value) => SERVER.expand(name, value) ?? expandDirectives(name, value),
 };
 
