@@ -17,7 +17,9 @@ async function outcomeOf(tool: string, input: object): Promise<string> {
   const outcome = await toolCaller(tool).outcomeOf(input);
   if (!outcome.ok) return `${outcome.failure.code}: ${outcome.failure.message}`;
   const { verdict, summary } = outcome.value;
-  const withheld = /.{0,200}(?:can change (?:the outcome|what)|Not modeled:|can turn off).{0,200}/.exec(String(summary));
+  const withheld = /.{0,200}(?:can change (?:the outcome|what)|Not modeled:|can turn off).{0,200}/.exec(
+    String(summary),
+  );
   return `${String(verdict)} ${withheld?.[0] ?? ''}`;
 }
 
@@ -68,7 +70,10 @@ test.each(productsWith('replication').map(({ id }) => id))(
     const plumbing = { image: 'app', ports: ['1:1'], data_dir: '/d', tls: { enabled: true }, log_level: 'info' };
     expect((await analyze(plumbing)).summary).not.toMatch(/not modeled and can change/);
     for (const name of ['frobnicate', 'witness_host', 'quorum.timeout'])
-      expect(await analyze({ [name]: 7 })).toMatchObject({ verdict: 'unknown', summary: expect.stringContaining(name) });
+      expect(await analyze({ [name]: 7 })).toMatchObject({
+        verdict: 'unknown',
+        summary: expect.stringContaining(name),
+      });
   },
 );
 

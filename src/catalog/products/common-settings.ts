@@ -30,23 +30,23 @@ export const COMMON_DECISIVE: Configuration['decisive'] = {
 const anyOf = (names: string): string => `(?:${names.trim().split(/\s+/).join('|')})`;
 
 /** Everything below such a key is harmless. The tools compare a number of members with the size of the cluster. */
-const SECTIONS = `images? image_\\w+ build container_name hostname networks? network_mode expose ports volumes depends_on
-  restart healthcheck ulimits cap_add env_file extra_hosts mem_limit cpus resources resources_preset
+const SECTIONS = `images? image_\\w+ build container_name hostname networks? network_mode expose ports volumes
+  depends_on restart healthcheck ulimits cap_add env_file extra_hosts mem_limit cpus resources resources_preset
   api_version kind metadata (?:\\w+_)?(?:annotations|labels|affinity(?:_preset)?|security_context|probe) tolerations
   node_selector topology_spread_constraints priority_class_name scheduler_name pod_management_policy update_strategy
-  pdb pod_disruption_budget disruption_budget service service_account automount_\\w+ rbac ingress
-  network_policy volume_permissions volume_mounts (?:full)?name_override cluster_domain kube_version diagnostic_mode
+  pdb pod_disruption_budget disruption_budget service service_account automount_\\w+ rbac ingress network_policy
+  volume_permissions volume_mounts (?:full)?name_override cluster_domain kube_version diagnostic_mode
   storage_class(?:_name)? access_modes? ui dashboard backups? container_ports host_network host_ipc
-  allow_insecure_images service_bindings enable_service_links pod_security_policy min_ready_seconds revision_history_limit
-  external_access use_external_dns sysctl cronjob vpa default_init_containers`;
-const COUNTS = 'replica_count replicas instances members nodes servers node_count cluster_size';
+  allow_insecure_images service_bindings enable_service_links pod_security_policy min_ready_seconds
+  revision_history_limit external_access use_external_dns sysctl cronjob vpa default_init_containers`;
+const COUNTS = 'replica_count replicas instances members nodes servers node_count cluster_size bootstrap_expect';
 /** These words are harmless anywhere in a name. */
 const WORDS = `m?tls ssl x509 sasl ldap oauth kerberos auth authentication authorization acls? certs? certificates?
   cacert password passwd secrets? credentials encrypt encryption logging loggers? syslog log4j loglevel
   log_(?:level|format) metrics? prometheus telemetry tracing monitoring exporter jmx pprof debug heap jvm java
   xm[snx]\\w+ compression retention`;
-const ENDINGS = `ports? hosts? hostname address(?:es)? addr ip ur[il]s? endpoints? listen bind dirs? datadir directory path
-  file logfile pidfile socket user username token (?:api|access|license)_key (?:cluster|node|server|host)_name
+const ENDINGS = `ports? hosts? hostname address(?:es)? addr ip ur[il]s? endpoints? listen bind dirs? datadir directory
+  path file logfile pidfile socket user username token (?:api|access|license)_key (?:cluster|node|server|host)_name
   (?:cluster|node|server|client)_id (?:https?|no)_proxy namespace timezone tz (?:cache|buffer|pool|batch)_size threads
   max_connections (?:persistence|storage|volume|pvc|dir)_size persistence_name`;
 /** An address or a path with such a word can reveal a member or a route that the model lacks. */

@@ -7,10 +7,9 @@ import type { SettingValues } from '../../engines/protocols/settings.ts';
 import { isMisspelling } from '../../kernel/closest-name.ts';
 import { findName, nameKey } from '../../kernel/names.ts';
 import { productById } from './catalog.ts';
-import { VOLATILE_VALUE } from './common-settings.ts';
+import { VOLATILE, VOLATILE_VALUE } from './common-settings.ts';
 import type { Topic } from './configuration.ts';
-import { configuredMembers } from './member-lists.ts';
-import { classOf, isVolatileName } from './setting-classes.ts';
+import { classOf, rulesOf } from './setting-classes.ts';
 import { isDefault } from './setting-defaults.ts';
 import { settingSections } from './setting-sections.ts';
 
@@ -30,12 +29,11 @@ export function decisiveSettings(
   modeled: readonly string[] = modeledNames(productId, topics),
   release?: string,
 ): DecisiveSetting[] {
-  const list = configuredMembers(productId, unmodeled);
+  const lists = productById(productId).configuration?.lists ?? [];
   return Object.entries(unmodeled).flatMap(([name, given]): DecisiveSetting[] => {
     const value = String(given);
-    // An empty section still selects this kind of volume.
-    if (value === '' && !/emptyDir$/i.test(name)) return [];
-    if (list?.hasRoles && topics.includes('roles') && list.names.includes(name)) return [{ name, topic: 'roles' }];
+    // An empty section still selects this kind of volume, and an empty list replaces the default one.
+    if (value === '' && !/emptyDir$/i.test(name) && !lists.includes(name)) return [];
     if (topics.includes('durability') && VOLATILE_VALUE.test(value)) return [{ name, topic: 'durability' }];
     const found = classOf(productId, name);
     if (found === undefined) return [{ name, ...suggestion(productId, name, modeled) }];
@@ -60,8 +58,11 @@ export function volatileSettings(productId: string, settings: SettingValues): st
     Object.keys(settings).find((name) => findName(name, [known], sections) !== undefined);
   const given = (known: string): string | undefined => settings[nameOf(known) ?? '']?.toString();
   const unsaved = productById(productId).configuration?.unsaved?.(given) ?? [];
+  const rules = rulesOf({ durability: VOLATILE });
   const volatile = Object.entries(settings).filter(
-    ([name, value]) => VOLATILE_VALUE.test(String(value)) || isVolatileName(name, String(value)),
+    ([name, value]) =>
+      VOLATILE_VALUE.test(String(value)) ||
+      rules.some(({ pattern, neutral }) => pattern.test(nameKey(name)) && !neutral.test(String(value))),
   );
   return [...unsaved.flatMap((known) => nameOf(known) ?? []), ...volatile.map(([name]) => name)];
 }

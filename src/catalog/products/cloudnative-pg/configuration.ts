@@ -21,8 +21,8 @@ export const configuration: Configuration = {
     timing: { ...PARAMETERS.timing, failoverDelay: OFF },
     'planned failover': { 'primaryUpdate* switchoverDelay stopDelay smartShutdownTimeout': DEFAULT },
   },
-  harmless: `${HARMLESS_PARAMETERS} bootstrap.initdb.* walStorage.* managed.roles.* enableSuperuserAccess enablePDB description
-    startDelay replicationSlots.* plugins.*`,
+  harmless: `${HARMLESS_PARAMETERS} bootstrap.initdb.* walStorage.* managed.roles.* enableSuperuserAccess enablePDB
+    description startDelay replicationSlots.* plugins.*`,
   defaults,
   sections: 'cluster',
   memberList: { names: /^(?:spec\.|cluster\.)?instances$/, parse: countedMembers },

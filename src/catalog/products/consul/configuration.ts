@@ -10,8 +10,9 @@ export const configuration: Configuration = {
     'voter cleanup': { 'autopilot.cleanup_dead_servers autopilot.min_quorum': DEFAULT },
     reads: { discovery_max_stale: /^0s?$/, 'use_cache dns_config.allow_stale': OFF },
   },
-  harmless: `server datacenter datacenterName primary_datacenter domain retry_join* retry_interval* start_join* client ports.* addresses.*
-    ui_config.* connect.* dns_config.* verify_* auto_encrypt.* enable_*script_checks disable_update_check recursors
-    limits.* log_* node node_meta.* rejoin_after_leave raft_protocol raft_snapshot_* consul_*_interface`,
+  harmless: `server datacenter datacenterName primary_datacenter domain retry_join* retry_interval* start_join* client
+    ports.* addresses.* ui_config.* connect.* dns_config.* verify_* auto_encrypt.* enable_*script_checks
+    disable_update_check recursors limits.* log_* node node_meta.* rejoin_after_leave raft_protocol raft_snapshot_*
+    consul_*_interface`,
   memberList: { names: /bootstrap[-_]?expect$/i, parse: countedMembers, isPartial: true },
 };

@@ -20,8 +20,8 @@ export const configuration: Configuration = {
     timing: { 'totem.token* totem.consensus totem.join': DEFAULT },
     roles: { quorum_votes: /^1$/ },
   },
-  harmless: `totem.version totem.config_version totem.crypto_* totem.secauth totem.transport totem.ip_version totem.link_mode
-    totem.interface.* nodelist.*nodeid nodelist.*ring#_addr`,
+  harmless: `totem.version totem.config_version totem.crypto_* totem.secauth totem.transport totem.ip_version
+    totem.link_mode totem.interface.* nodelist.*nodeid nodelist.*ring#_addr`,
   memberList: {
     names: /^nodelist\.(?:node\.)?(?:\d+\.)?(?:node\.)?(?:name|ring0_addr|quorum_votes)$|expected_votes$/,
     parse: parseNodes,

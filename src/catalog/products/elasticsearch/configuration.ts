@@ -31,7 +31,8 @@ export const configuration: Configuration = {
   harmless: `path.* network.* http.* transport.* node.attr.* bootstrap.memory_lock xpack.security.* xpack.license.*
     xpack.ml.* plugins.security.* discovery.seed_* discovery.zen.ping.unicast.hosts gateway.* action.* indices.*
     thread_pool.* *number_of_shards *refresh_interval index.codec index.mapping.* *_tier_preference
-    opensearch.experimental.feature.* opensearch.experimental.optimization.* disable_*_plugin disable_install_demo_config`,
+    opensearch.experimental.feature.* opensearch.experimental.optimization.* disable_*_plugin
+    disable_install_demo_config`,
   // An empty list of roles is not the default: it makes the node coordinating only.
   expand: (name, value) => (name === 'node.roles' && value === '' ? { [name]: 'none' } : undefined),
   memberList: {

@@ -15,12 +15,13 @@ export const configuration: Configuration = {
     'planned failover': { removeMemberOnContainerTermination: OFF },
     reconfiguration: { 'strict-reconfig-check': ON, 'max-learners': DEFAULT },
   },
-  harmless: `auto-compaction* backend-* bcrypt-cost bootstrap-defrag-* cipher-suites *-transport-security.* compact-hash-*
-    compaction-* *corrupt-check* cors discovery* *distributed-tracing* downgrade-check-time enable-grpc-gateway
-    enable-lease-checkpoint* enable-log-rotation enable-v2* grpc-keepalive-* host-whitelist initial-cluster*
-    log-* max-concurrent-streams max-request-bytes max-snapshots max-txn-ops max-wals memory-mlock peer-skip-client-*
-    proxy-*-timeout proxy-failure-wait proxy-refresh-interval quota-backend-bytes snapshot-* socket-reuse-*
-    stop-grpc-service-on-defrag txn-mode-write-with-shared-buffer v2-deprecation warning-* watch-progress-* etcdctl_api defrag.* preUpgradeJob.*`,
+  harmless: `auto-compaction* backend-* bcrypt-cost bootstrap-defrag-* cipher-suites *-transport-security.*
+    compact-hash-* compaction-* *corrupt-check* cors discovery* *distributed-tracing* downgrade-check-time
+    enable-grpc-gateway enable-lease-checkpoint* enable-log-rotation enable-v2* grpc-keepalive-* host-whitelist
+    initial-cluster* log-* max-concurrent-streams max-request-bytes max-snapshots max-txn-ops max-wals memory-mlock
+    peer-skip-client-* proxy-*-timeout proxy-failure-wait proxy-refresh-interval quota-backend-bytes snapshot-*
+    socket-reuse-* stop-grpc-service-on-defrag txn-mode-write-with-shared-buffer v2-deprecation warning-*
+    watch-progress-* etcdctl_api defrag.* preUpgradeJob.*`,
   defaults,
   sections: 'experimental',
   memberList: {

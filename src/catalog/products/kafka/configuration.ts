@@ -5,7 +5,10 @@ export const configuration: Configuration = {
   source: 'https://kafka.apache.org/41/documentation.html#configuration',
   decisive: {
     // A transaction also needs the topic of the transaction log.
-    availability: { 'replica-assignment *placement.constraints transactional.id': DEFAULT, 'provisioning.topics*': DEFAULT },
+    availability: {
+      'replica-assignment *placement.constraints transactional.id': DEFAULT,
+      'provisioning.topics*': DEFAULT,
+    },
     // A Strimzi node pool has roles, and its replicas are nodes.
     roles: { roles: DEFAULT, 'controller.controllerOnly broker.replicaCount': OFF },
     placement: { 'cordoned.log.dirs': DEFAULT, 'brokerRackAwareness.enabled': OFF },
@@ -28,25 +31,28 @@ export const configuration: Configuration = {
   },
   // Share groups, Kafka Connect, Kafka Streams and Confluent Platform have topics of their own, which no answer covers.
   harmless: `add.partitions.* *listener* *auto.create.topics* *.policy.class.name *quota* authorizer.* auto.commit.*
-    enable.auto.commit auto.offset.reset batch.size bootstrap.resolve.* bootstrap.servers broker.id* buffer.memory* check.crcs
-    cleanup.policy client.dns.lookup client.rack config.providers* connection.failed.* connections.max.*
+    enable.auto.commit auto.offset.reset batch.size bootstrap.resolve.* bootstrap.servers broker.id* buffer.memory*
+    check.crcs cleanup.policy client.dns.lookup client.rack config.providers* connection.failed.* connections.max.*
     controller.performance.* controller.quorum.append.linger.ms controller.quorum.bootstrap.servers
     controller.quorum.fetch.*.bytes default.api.timeout.ms delegation.token.* *purgatory* delete.topic.enable
-    errors.deadletterqueue.* exclude.internal.topics fetch.max.* fetch.min.* file.delete.delay.ms flush.* follower.fetch.last.tiered.*
-    group.* index.interval.bytes initial.broker.registration.* interceptor.classes internal.metadata.* internal.segment.bytes
-    internal.throw.* *serializer linger.ms log.cleaner.* log.cleanup.policy log.flush.* log.index.* log.initial.*
-    log.message.* log.preallocate log.remote.* log.roll.* log.segment.* max.block.ms *.compaction.lag.ms max.connection*
-    max.*.bytes max.in.flight.* max.incremental.* max.poll.records max.request.* message.* metadata.cluster.check.enable
-    metadata.log.* metadata.max.idle.* min.cleanable.* num.partitions partitions num.recovery.* num.replica.fetchers
-    offset.metadata.* offsets.commit.timeout.ms offsets.load.* offsets.topic.num.partitions offsets.topic.segment.bytes
-    partition.assignment.strategy partitioner.* preallocate principal.builder.class producer.id.* queued.max.*
-    *.buffer.bytes reconnect.backoff.* remote.* replica.fetch.*.bytes replica.high.watermark.* retries retry.backoff.*
-    security.* segment.* server.max.startup.time.ms share.* socket.listen.* socket.request.* super.users
-    transaction.*.ms transaction.partition.* transaction.state.log.load.* transaction.state.log.num.partitions
+    errors.deadletterqueue.* exclude.internal.topics fetch.max.* fetch.min.* file.delete.delay.ms flush.*
+    follower.fetch.last.tiered.* group.* index.interval.bytes initial.broker.registration.* interceptor.classes
+    internal.metadata.* internal.segment.bytes internal.throw.* *serializer linger.ms log.cleaner.* log.cleanup.policy
+    log.flush.* log.index.* log.initial.* log.message.* log.preallocate log.remote.* log.roll.* log.segment.*
+    max.block.ms *.compaction.lag.ms max.connection* max.*.bytes max.in.flight.* max.incremental.* max.poll.records
+    max.request.* message.* metadata.cluster.check.enable metadata.log.* metadata.max.idle.* min.cleanable.*
+    num.partitions partitions num.recovery.* num.replica.fetchers offset.metadata.* offsets.commit.timeout.ms
+    offsets.load.* offsets.topic.num.partitions offsets.topic.segment.bytes partition.assignment.strategy partitioner.*
+    preallocate principal.builder.class producer.id.* queued.max.* *.buffer.bytes reconnect.backoff.* remote.*
+    replica.fetch.*.bytes replica.high.watermark.* retries retry.backoff.* security.* segment.*
+    server.max.startup.time.ms share.* socket.listen.* socket.request.* super.users transaction.*.ms
+    transaction.partition.* transaction.state.log.load.* transaction.state.log.num.partitions
     transaction.state.log.segment.bytes transaction.two.phase.* transactional.id.expiration.ms unstable.*.enable
     inter.broker.protocol.version metadataVersion zookeeper.connection.timeout.ms *storage.replication.factor
     *standby.replicas confluent.*.replication.factor confluent.*.replicas confluent.*.min.isr confluent.support.*
-    entityOperator.* enable_kraft kraftVersion *.minId *.logPersistence.* brokerRackAwareness.azure* provisioning.enabled provisioning.waitForKafka provisioning.useHelmHooks provisioning.numPartitions provisioning.parallel provisioning.replicationFactor lowercaseOutput* whitelistObjectNames`,
+    entityOperator.* enable_kraft kraftVersion *.minId *.logPersistence.* brokerRackAwareness.azure*
+    provisioning.enabled provisioning.waitForKafka provisioning.useHelmHooks provisioning.numPartitions
+    provisioning.parallel provisioning.replicationFactor lowercaseOutput* whitelistObjectNames`,
   defaults,
   sections: 'consumer',
   expand: (name, value) => {

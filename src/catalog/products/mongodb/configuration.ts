@@ -22,7 +22,8 @@ export const configuration: Configuration = {
       votes: /^1$/,
     },
     durability: {
-      'writeConcernMajorityJournalDefault journal.enabled storage.journal.enabled enableJournal j journal writeConcern.j': ON,
+      'writeConcernMajorityJournalDefault journal.enabled storage.journal.enabled enableJournal j journal writeConcern.j':
+        ON,
       'nojournal allowUnsafeUntimestampedWrites skipCorruptDocumentsWhenCloning': OFF,
       'storage.engine': /^wiredTiger$/i,
       '*configString wiredTigerEngineRuntimeConfig': /^(?!.*(?:log|sync|memory))/,
@@ -47,43 +48,46 @@ export const configuration: Configuration = {
   },
   // The answers are about one replica set, so the settings of sharding change none.
   harmless: `net.* security.* systemLog.* processManagement.* operationProfiling.* sharding.* storage.wiredTiger.*
-    storage.directoryPerDB storage.journal.commitIntervalMs storage.syncPeriodSecs replication.replSet* *oplogSize*
-    _id term version replicaSetId replSet replSetName replicaSet replicaSetName replicaSetKey tags* horizons*
-    members.#._id members.#.tags* members.#.horizons* getLastErrorDefaults.wtimeout *wtimeout* initdb*
-    AbortExpired* allowDirect* allowDiskUse* allowDocuments* analyzeShardKey* autoMerger* automaticCE* aws* balancer*
-    batch* bgSync* bind_ip* bson* bulkWrite* bypassRank* cachePressure* capMemory* catalogCache* changeCollection* chunk*
-    clientCursor* clusterIp* clusterServerParameter* collection* config configExpand configsvr connPool* coordinateCommit*
-    cpu createRollbackDataFiles cursorTimeoutMillis dbCheck* dbpath defaultClient* defaultConfigCommand* defaultSlow*
-    defaultStartupFCV delinquent* diagnostic* directConnectionChecks* directoryperdb disable*Logging disableLogicalSession*
-    disableReplicationUsageOfPriorityPort disableResumable* disableSplitHorizon* disableTransition* disabledSecure*
-    enable*Log enable*LogLines enableAccessToUserRoles enableAutoCompaction enableComputeMode enableDirectShard*
-    enableExternalScripting enableFinerGrained* enableSearchMeta enableSharded* enableTestCommands enableTimeoutOfInactive*
-    enforceUserCluster* executionControl* expiredChangeStream* featureFlag* *initialSync* filePermissions find*OnConfig* fork
-    globalConnPool* grpc* help honorSystemUmask index* ingress* internal* ipv6 javascript* js* joinIngress*
-    journalCommitInterval KeysRotation* KillSessions* listenBacklog loadExtensions loadRoutingTable* localLogicalSession*
-    localThresholdMs lockCodeSegments* log* maxAcceptableLogicalClock* maxBSON* maxCatchUpPercentage* maxConcurrentMulti*
-    maxConns maxDbCheck* maxIncoming* maxIndexBuild* maxIterators* maxLogSize* maxNumActive* maxNumStale* maxNumberOf*
-    maxOplogTruncation* maxRounds* maxSessions maxShard* maxSizeOf* maxTimeMs* maxTransactionLock* maxValidate*
-    messageSize* metadataRefresh* migrat* minAllocation* minNumChunks* minOplogTruncation* minSnapshotHistory*
-    *WriteConflict* mirrorReads* mongos* mongot* mrEnable* multiUpdate* multitenancy* networkMessage* newShard* noauth
-    noscripting notablescan nounixsocket ocsp* openTelemetry* openssl* operationMemory* oplogApplication* oplogBatch*
-    oplogFetcher* oplogSampling* oplogTruncation* orphan* overdue* overload* *timeseries* *PeriodicNoop* persistedChunk*
-    pessimistic* pidfilepath pinTask* preImages* primaryDrivenIndex* procFile* processUmask profile* proxy* queryAnalysis*
-    quiet ramLog* *rangeDelet* redact* *resharding* replBatch* replWriter* reportOp* resumableIndex* rewriteStateChange*
-    rollback* routingTable* sampling* sasl* scram* scripting* search* sessionMaxBatchSize sessionWriteConcern*
-    sharding* shardRetry* shardedIndex* shardsvr allowRolesFromX509Certificates taskExecutor*
-    skipApplyingDbCheck* skipOplogSampling skipSharding* skipShell* slow* spill* storageEngineConcurren*
-    storageEngine*QueueDepth storageGlobalParams.* syncdelay sysinfo takeUnstableCheckpoint* tcmalloc* tcpFastOpen*
-    temporarilyUnavailable* terminateSecondaryReads* testingDiagnostics* throughputProbing* timeStampFormat timeZoneInfo
-    traceExceptions transactionLifetime* transactionSize* transactionTooLarge* TransactionRecord* ttl* unixSocketPrefix
+    storage.directoryPerDB storage.journal.commitIntervalMs storage.syncPeriodSecs replication.replSet* *oplogSize* _id
+    term version replicaSetId replSet replSetName replicaSet replicaSetName replicaSetKey tags* horizons* members.#._id
+    members.#.tags* members.#.horizons* getLastErrorDefaults.wtimeout *wtimeout* initdb* AbortExpired* allowDirect*
+    allowDiskUse* allowDocuments* analyzeShardKey* autoMerger* automaticCE* aws* balancer* batch* bgSync* bind_ip*
+    bson* bulkWrite* bypassRank* cachePressure* capMemory* catalogCache* changeCollection* chunk* clientCursor*
+    clusterIp* clusterServerParameter* collection* config configExpand configsvr connPool* coordinateCommit* cpu
+    createRollbackDataFiles cursorTimeoutMillis dbCheck* dbpath defaultClient* defaultConfigCommand* defaultSlow*
+    defaultStartupFCV delinquent* diagnostic* directConnectionChecks* directoryperdb disable*Logging
+    disableLogicalSession* disableReplicationUsageOfPriorityPort disableResumable* disableSplitHorizon*
+    disableTransition* disabledSecure* enable*Log enable*LogLines enableAccessToUserRoles enableAutoCompaction
+    enableComputeMode enableDirectShard* enableExternalScripting enableFinerGrained* enableSearchMeta enableSharded*
+    enableTestCommands enableTimeoutOfInactive* enforceUserCluster* executionControl* expiredChangeStream* featureFlag*
+    *initialSync* filePermissions find*OnConfig* fork globalConnPool* grpc* help honorSystemUmask index* ingress*
+    internal* ipv6 javascript* js* joinIngress* journalCommitInterval KeysRotation* KillSessions* listenBacklog
+    loadExtensions loadRoutingTable* localLogicalSession* localThresholdMs lockCodeSegments* log*
+    maxAcceptableLogicalClock* maxBSON* maxCatchUpPercentage* maxConcurrentMulti* maxConns maxDbCheck* maxIncoming*
+    maxIndexBuild* maxIterators* maxLogSize* maxNumActive* maxNumStale* maxNumberOf* maxOplogTruncation* maxRounds*
+    maxSessions maxShard* maxSizeOf* maxTimeMs* maxTransactionLock* maxValidate* messageSize* metadataRefresh* migrat*
+    minAllocation* minNumChunks* minOplogTruncation* minSnapshotHistory* *WriteConflict* mirrorReads* mongos* mongot*
+    mrEnable* multiUpdate* multitenancy* networkMessage* newShard* noauth noscripting notablescan nounixsocket ocsp*
+    openTelemetry* openssl* operationMemory* oplogApplication* oplogBatch* oplogFetcher* oplogSampling*
+    oplogTruncation* orphan* overdue* overload* *timeseries* *PeriodicNoop* persistedChunk* pessimistic* pidfilepath
+    pinTask* preImages* primaryDrivenIndex* procFile* processUmask profile* proxy* queryAnalysis* quiet ramLog*
+    *rangeDelet* redact* *resharding* replBatch* replWriter* reportOp* resumableIndex* rewriteStateChange* rollback*
+    routingTable* sampling* sasl* scram* scripting* search* sessionMaxBatchSize sessionWriteConcern* sharding*
+    shardRetry* shardedIndex* shardsvr allowRolesFromX509Certificates taskExecutor* skipApplyingDbCheck*
+    skipOplogSampling skipSharding* skipShell* slow* spill* storageEngineConcurren* storageEngine*QueueDepth
+    storageGlobalParams.* syncdelay sysinfo takeUnstableCheckpoint* tcmalloc* tcpFastOpen* temporarilyUnavailable*
+    terminateSecondaryReads* testingDiagnostics* throughputProbing* timeStampFormat timeZoneInfo traceExceptions
+    transactionLifetime* transactionSize* transactionTooLarge* TransactionRecord* ttl* unixSocketPrefix
     unsupportedDangerousTesting* upsertMax* useGrpc* useReadOnce* useSlowCollection* userCache* validate*Name verbose
-    waitForSecondaryBeforeNoop* warmMin* wiredTiger* zstd* zlib*
-    ALPNProtocols SNICallback skipPingOnConnect allowPartialTrustChain appName autoEncryption autoSelectFamily* ca checkKeys
-    checkServerIdentity ciphers compressors connectionType crl dbName driverInfo ecdhCurve enableOverloadRetargeting
-    enableTrace enableUtf8Validation family fieldsAsRaw forceServerObjectId fsync hints ignoreUndefined keepAliveInitialDelay
-    key lookup maxAdaptiveRetries maxConnecting maxIdleTimeMS minDHSize monitorCommands noDelay passphrase pfx pkFactory
+    waitForSecondaryBeforeNoop* warmMin* wiredTiger* zstd* zlib* ALPNProtocols SNICallback skipPingOnConnect
+    allowPartialTrustChain appName autoEncryption autoSelectFamily* ca checkKeys checkServerIdentity ciphers
+    compressors connectionType crl dbName driverInfo ecdhCurve enableOverloadRetargeting enableTrace
+    enableUtf8Validation family fieldsAsRaw forceServerObjectId fsync hints ignoreUndefined keepAliveInitialDelay key
+    lookup maxAdaptiveRetries maxConnecting maxIdleTimeMS minDHSize monitorCommands noDelay passphrase pfx pkFactory
     promote* pskCallback raw rejectUnauthorized requestOCSP retryReads retryWrites runtimeAdapters secureContext
-    secureProtocol serializeFunctions serverApi servername srv* useBigInt64 waitQueueTimeoutMS useStatefulSet replicaSetHostnames enableIPv6 disableSystemLog disableJavascript replicaSetConfigurationSettings.enabled hidden.replicaCount`,
+    secureProtocol serializeFunctions serverApi servername srv* useBigInt64 waitQueueTimeoutMS useStatefulSet
+    replicaSetHostnames enableIPv6 disableSystemLog disableJavascript replicaSetConfigurationSettings.enabled
+    hidden.replicaCount`,
   defaults,
   sections: 'setParameter mongo',
   expand: (name, value) => {

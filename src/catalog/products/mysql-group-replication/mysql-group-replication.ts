@@ -1,4 +1,5 @@
 import { fact } from '../../../kernel/fact.ts';
+import { configuration } from '../mysql/configuration.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { elections } from './elections.ts';
@@ -10,6 +11,7 @@ export const mysqlGroupReplication: Product = {
   title: 'MySQL Group Replication',
   aliases: ['group-replication', 'innodb-cluster', 'mysql-innodb-cluster', 'mgr', 'mysql-gr'],
   versions: ['8.0', '8.4', '9.0'],
+  configuration,
   replication,
   elections,
   recovery: RUNBOOKS['mysql-group-replication'],

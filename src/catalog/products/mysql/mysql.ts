@@ -4,6 +4,7 @@ import { HANDLED_CONFLICT_MARKER } from '../galera/log.ts';
 import { CORRUPT_PAGE, DATA_LOCKED, failedStart, INVALID_SETTING } from '../log-causes.ts';
 import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
+import { configuration } from './configuration.ts';
 import * as explained from './log-explanations.ts';
 import { replication } from './replication.ts';
 
@@ -14,6 +15,7 @@ const SEMAPHORE = { kind: 'semaphore', explanation: explained.SEMAPHORE_WAIT } a
 export const mysql: Product = {
   title: 'MySQL',
   aliases: ['mysqld', 'percona-server'],
+  configuration,
   replication,
   log: {
     companions: ['galera', 'mysql-group-replication'],

@@ -12,6 +12,7 @@ export const configuration: Configuration = {
     durability: { storage: /^file$/i, persist_mode: /^default$/i, no_ack: OFF },
     reads: { mirror_direct: OFF },
   },
-  harmless: `cluster.routes* cluster.no_advertise http max_payload max_pending max_mem* max_file* max_msg* max_bytes max_age
-    max_consumers subjects discard duplicate_window description accounts.* system_account websocket.* trace logtime natsFilename resourceType connz routez subz varz`,
+  harmless: `cluster.routes* cluster.no_advertise http max_payload max_pending max_mem* max_file* max_msg* max_bytes
+    max_age max_consumers subjects discard duplicate_window description accounts.* system_account websocket.* trace
+    logtime natsFilename resourceType connz routez subz varz`,
 };

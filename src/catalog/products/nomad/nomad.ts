@@ -1,6 +1,7 @@
 import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
+import { configuration } from './configuration.ts';
 import { elections } from './elections.ts';
 import { replication } from './replication.ts';
 import { runbookScope } from './runbook-scope.ts';
@@ -9,6 +10,7 @@ export const nomad: Product = {
   title: 'Nomad',
   aliases: ['hashicorp-nomad'],
   versions: ['1.1', '1.5', '1.8', '1.10'],
+  configuration,
   replication,
   elections,
   recovery: RUNBOOKS.nomad,

@@ -27,13 +27,13 @@ export const configuration: Configuration = {
     },
     'planned failover': { before_stop: DEFAULT, pg_ctl_timeout: /^60$/ },
   },
-  harmless: `${HARMLESS_PARAMETERS} scope restapi.* ctl.* kubernetes.* raft.partner_addrs
-    etcd*.key etcd*.verify* etcd*.protocol etcd*.proxy etcd*.srv* etcd*.hostname_checks_* consul.key consul.verify
-    consul.scheme consul.checks consul.dc consul.*service* exhibitor.poll_interval zookeeper.key zookeeper.verify
-    initdb* bootstrap.method bootstrap.users.* post_bootstrap post_init basebackup* bin_name.* callbacks.*
-    create_replica_method* pg_hosts* pgpass postgresql rewind* use_pg_rewind use_slots use_unix_socket* remove_data_directory_*
-    slots* ignore_slots* permanent_*slots* member_slots_ttl manage_synchronized_standby_slots max_timelines_history
-    thread_stack_size clonefrom noloadbalance watchdog.device watchdog.driver`,
+  harmless: `${HARMLESS_PARAMETERS} scope restapi.* ctl.* kubernetes.* raft.partner_addrs etcd*.key etcd*.verify*
+    etcd*.protocol etcd*.proxy etcd*.srv* etcd*.hostname_checks_* consul.key consul.verify consul.scheme consul.checks
+    consul.dc consul.*service* exhibitor.poll_interval zookeeper.key zookeeper.verify initdb* bootstrap.method
+    bootstrap.users.* post_bootstrap post_init basebackup* bin_name.* callbacks.* create_replica_method* pg_hosts*
+    pgpass postgresql rewind* use_pg_rewind use_slots use_unix_socket* remove_data_directory_* slots* ignore_slots*
+    permanent_*slots* member_slots_ttl manage_synchronized_standby_slots max_timelines_history thread_stack_size
+    clonefrom noloadbalance watchdog.device watchdog.driver`,
   defaults: { ...parameterDefaults, ...defaults },
   sections: 'tags recovery_conf',
 };

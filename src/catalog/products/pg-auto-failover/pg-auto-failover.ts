@@ -23,11 +23,13 @@ import {
   majorityOf,
   STOPS,
 } from '../voting.ts';
+import { configuration } from './configuration.ts';
 
 export const pgAutoFailover: Product = {
   title: 'pg_auto_failover',
   aliases: ['pg-autofailover', 'pgautofailover', 'pg-autoctl'],
   versions: ['2.2'],
+  configuration,
   replication: {
     witness: 'monitor',
     settings: [

@@ -14,9 +14,11 @@ export const configuration: Configuration = {
     roles: { node_type: /^dis[ck]$/ },
     durability: { publisher_confirms: ON, 'ha-sync-mode': /^automatic$/, 'ha-promote-on-shutdown': /^when-synced$/ },
   },
-  harmless: `listeners.* management.* default_user* default_pass default_vhost default_permissions.* loopback_users* log.*
-    cluster_formation.* vm_memory_* disk_free_limit* *erlang_cookie nodename use_longname channel_max frame_max heartbeat
-    consumer_timeout prefetch* load_definitions plugins x-max-length* x-message-ttl x-dead-letter-* x-delivery-limit ulimitNofiles memoryHighWatermark.* queue_leader_locator extraPlugins addressType rebalance loadDefinition.* tcp_listen_options.* total_memory_*`,
+  harmless: `listeners.* management.* default_user* default_pass default_vhost default_permissions.* loopback_users*
+    log.* cluster_formation.* vm_memory_* disk_free_limit* *erlang_cookie nodename use_longname channel_max frame_max
+    heartbeat consumer_timeout prefetch* load_definitions plugins x-max-length* x-message-ttl x-dead-letter-*
+    x-delivery-limit ulimitNofiles memoryHighWatermark.* queue_leader_locator extraPlugins addressType rebalance
+    loadDefinition.* tcp_listen_options.* total_memory_*`,
   memberList: {
     names: /classic_config\.nodes/,
     parse: (entries) => itemsOf(entries).map((id) => ({ id })),

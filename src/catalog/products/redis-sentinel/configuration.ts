@@ -27,7 +27,8 @@ export const configuration: Configuration = {
     },
   },
   harmless: `${SERVER.harmless} cluster-* announce-* resolve-hostnames auth-pass* auth-user* sentinel-pass *-script*
-    deny-scripts-reconfig myid known-* *-epoch* master_set master_name useHostnames nameResolution* getMasterTimeout masterService.* sentinel.persistence.*`,
+    deny-scripts-reconfig myid known-* *-epoch* master_set master_name useHostnames nameResolution* getMasterTimeout
+    masterService.* sentinel.persistence.*`,
   sections: 'master replica',
   memberList: { names: /^replica\.replicaCount$/, parse: countedMembers },
   expand: (name, value) => SERVER.expand(name, value) ?? expandDirectives(name, value),

@@ -18,22 +18,23 @@ export const SERVER_DECISIVE = {
     'repl-timeout repl-ping-*-period repl-diskless-sync-delay min-replicas-max-lag min-slaves-max-lag': DEFAULT,
   },
   'planned failover': {
-    'appendonly save shutdown-on-sigterm shutdown-timeout cluster-manual-failover-timeout': DEFAULT,
+    save: /^default$/,
+    'appendonly shutdown-on-sigterm shutdown-timeout cluster-manual-failover-timeout': DEFAULT,
   },
 };
 
 /** Eviction and expiry remove keys by policy, whether or not a node fails. */
 const HARMLESS = `acl* active-defrag-* activedefrag active-expire-* activerehashing always-show-logo aof-*
-  appenddirname appendfilename array-* auto-aof-* availability-zone
-  *cpulist bind* busy-reply-threshold client-*-limit cluster-allow-pubsubshard-when-down cluster-announce-*
-  cluster-blacklist-ttl cluster-compatibility-* cluster-config-* cluster-databases cluster-link-* cluster-port
-  cluster-preferred-endpoint-type cluster-slot-* commandlog-* crash-* daemonize databases dbfilename disable-thp
-  dual-channel-* dynamic-hz enable-*-command enable-protected-configs extended-redis-compatibility hash-* hide-user-* hll-*
-  hz ignore-warnings import-mode include io-threads* jemalloc-* key-memory-* latency-* lazyfree-* lfu-* list-* loadmodule
-  locale-collate log* lookahead lua-time-limit masterauth masteruser primaryauth primaryuser max-new-* maxclients
-  maxmemory* mptcp notify-keyspace-events oom-score-* prefetch-* proc-title-* propagation-error-behavior protected-mode
-  proto-max-* rdb-del-* rdb-save-* rdb-version-check rdbchecksum rdbcompression rdma-* repl-backlog-* repl-disable-tcp-*
-  repl-diskless-sync repl-diskless-sync-max-replicas repl-mptcp replica-announce* slave-announce* replica-full-sync-*
+  appenddirname appendfilename array-* auto-aof-* availability-zone *cpulist bind* busy-reply-threshold client-*-limit
+  cluster-allow-pubsubshard-when-down cluster-announce-* cluster-blacklist-ttl cluster-compatibility-* cluster-config-*
+  cluster-databases cluster-link-* cluster-port cluster-preferred-endpoint-type cluster-slot-* commandlog-* crash-*
+  daemonize databases dbfilename disable-thp dual-channel-* dynamic-hz enable-*-command enable-protected-configs
+  extended-redis-compatibility hash-* hide-user-* hll-* hz ignore-warnings import-mode include io-threads* jemalloc-*
+  key-memory-* latency-* lazyfree-* lfu-* list-* loadmodule locale-collate log* lookahead lua-time-limit masterauth
+  masteruser primaryauth primaryuser max-new-* maxclients maxmemory* mptcp notify-keyspace-events oom-score-*
+  prefetch-* proc-title-* propagation-error-behavior protected-mode proto-max-* rdb-del-* rdb-save-* rdb-version-check
+  rdbchecksum rdbcompression rdma-* repl-backlog-* repl-disable-tcp-* repl-diskless-sync
+  repl-diskless-sync-max-replicas repl-mptcp replica-announce* slave-announce* replica-full-sync-*
   replica-ignore-disk-write-errors *-lazy-flush replicaof slaveof requirepass sanitize-* set-max-* set-proc-title
   slot-migration-* slowlog-* socket-mark-id stop-writes-on-bgsave-error stream-* supervised tcp-* timeout tracking-*
   unixsocket* vset-* zset-* allow_empty_password`;

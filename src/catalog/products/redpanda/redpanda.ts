@@ -7,9 +7,11 @@ import { fewerReplicasThanNodes, multiRaftRules, REPLICAS_MAX, requireNodesFor, 
 import type { Product } from '../product.ts';
 import { sameAs } from '../settings.ts';
 import { asynchronousCopies, groupOf } from '../voting.ts';
+import { configuration } from './configuration.ts';
 
 export const redpanda: Product = {
   title: 'Redpanda',
+  configuration,
   replication: {
     settings: [
       choice('acks', ['all', '1', '0'])(

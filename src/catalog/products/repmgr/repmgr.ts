@@ -3,11 +3,13 @@
 import { fact } from '../../../kernel/fact.ts';
 import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
+import { configuration } from './configuration.ts';
 import { replication } from './replication.ts';
 
 export const repmgr: Product = {
   title: 'repmgr',
   aliases: ['repmgrd'],
+  configuration,
   replication,
   log: {
     companions: ['postgresql'],

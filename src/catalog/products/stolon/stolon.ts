@@ -3,10 +3,12 @@
 import type { FormatRow } from '../../../engines/logs/model/log-format.ts';
 import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
+import { configuration } from './configuration.ts';
 import { replication } from './replication.ts';
 
 export const stolon: Product = {
   title: 'stolon',
+  configuration,
   replication,
   log: {
     companions: ['postgresql', 'etcd', 'hashicorp-raft'],

@@ -17,11 +17,11 @@ export const configuration: Configuration = {
     reconfiguration: { standaloneEnabled: DEFAULT },
   },
   // An observer neither votes nor acknowledges, and the timeout of a session does not delay an election.
-  harmless: `4lw.* fourlw* admin* allow_anonymous_login *Authentication* enableEagerACLCheck sessionRequireClientSASLAuth
-    audit.* autopurge.* bitHashCacheSize client.*
-    closeSessionTxn.* commitLogCount commitProcessor.* configuration connection_throttle_* *datadir.autocreate digest.*
-    disableAutoWatchReset electionPortBindRetry emulate353TTLNodes enforceQuota extendedTypesEnabled flushDelay
-    follower.skipLearner* forceSnapshotSync forward_learner_* globalOutstandingLimit intBuffer* jute.maxbuffer kinit largeRequest*
+  harmless: `4lw.* fourlw* admin* allow_anonymous_login *Authentication* enableEagerACLCheck
+    sessionRequireClientSASLAuth audit.* autopurge.* bitHashCacheSize client.* closeSessionTxn.* commitLogCount
+    commitProcessor.* configuration connection_throttle_* *datadir.autocreate digest.* disableAutoWatchReset
+    electionPortBindRetry emulate353TTLNodes enforceQuota extendedTypesEnabled flushDelay follower.skipLearner*
+    forceSnapshotSync forward_learner_* globalOutstandingLimit intBuffer* jute.maxbuffer kinit largeRequest*
     leader.maxConcurrent* leaderServes localSessions* max*Cnxns maxInProcessing* *SessionTimeout maxWriteQueuePollTime
     messageTracker.* my_id netty.* nio.* observer.* observerMaster* pathStats.* portUnification preAllocSize
     quorum.cnxn.threads.size quorumListenOnAllIPs listenOnAllIPs request.timeout request_stale_* request_throttle*
