@@ -8,7 +8,8 @@ const printAll = (prefix, values) => {
 };
 rs.initiate();
 while (!db.hello().isWritablePrimary) sleep(100);
-const { ok, $clusterTime, operationTime, ...parameters } = db.adminCommand({ getParameter: '*' });
+const parameters = db.adminCommand({ getParameter: '*' });
+for (const field of ['ok', '$clusterTime', 'operationTime']) delete parameters[field];
 printAll('', parameters);
 const { members, settings, ...set } = rs.conf();
 printAll('', set);

@@ -27,7 +27,7 @@ export const redlock: Product = {
       protocol: 'lease-lock',
       settings: { service: 'redlock', fencing: false },
       differs:
-        'its instances flush every lock, and it adds a resource that checks no fencing token, and workers that abandon a job when the lock expires',
+        'it adds a resource that checks no fencing token, and workers that abandon a job when the lock expires. Its instances flush every lock',
     }),
     facts: [
       fact(SOURCE, 'A client holds the lock if it has acquired it on a majority of the instances.'),
