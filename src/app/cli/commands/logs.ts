@@ -66,11 +66,11 @@ interface LogsFlags extends FileFlags<typeof FILES>, QueryFlags {
 export function addLogsCommand(program: Command, cli: CommandContext): void {
   const command = addCommand(program, 'logs', {
     calls: { tool: 'interpret_logs', argument: 'paths', fields: FIELDS },
-    summary: 'diagnose a cluster incident from its logs',
+    summary: 'explain an incident from logs, traces and metrics',
     description:
       'Reads the logs of several nodes, aligns their clocks, and reports the outages, the messages that are new or paused, and the cause with its recovery steps. Any log works; causes are known for etcd, ' +
       'Consul, ZooKeeper, Kafka, Redis, MongoDB, PostgreSQL with Patroni, Galera, Cassandra, RabbitMQ and others, including output from journald, ' +
-      'docker compose and kubectl. Archives and support bundles are read as they are; files named after a node, or in its ' +
+      'docker compose and kubectl. Exported spans and metrics can be mixed with the logs. Archives and support bundles are read as they are; files named after a node, or in its ' +
       'folder, belong to that node. The options from --sql to --offset query the logs instead of diagnosing them.\n\n' +
       'Exit codes: 0 no failure found or query answered, 1 a failure was found, 2 bad input, 3 the logs are inconclusive or the search is incomplete, 70 an internal error.',
     examples: [
