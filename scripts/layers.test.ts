@@ -5,6 +5,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { ALL_PRODUCTS } from '../src/catalog/products/products.ts';
 import { importsOf, resolveImport } from './imports.ts';
 
 /** From top to bottom. A file may import from its own layer and from lower rows, but not across its row. */
@@ -95,6 +96,55 @@ test('the source has no upward imports and no cycles between folders', () => {
   expect(layerViolations(sources, SERVICE_LAYERS, SERVICES)).toEqual([]);
   expect(layerViolations(sources, LOG_LAYERS, LOGS)).toEqual([]);
   expect(folderCycles(sources)).toEqual([]);
+});
+
+/** The tools that take a deployment. They share `src/deployment`, and the three design tools also `design`. */
+const DEPLOYMENT_TOOLS =
+  /^tools\/(?:analyze-quorum|analyze-consistency|audit-cluster|run-simulation|tune-timeouts|design|solve-problem|review-solution|prepare-handoff)\//;
+
+function importsOfOtherTools(sources: Sources): string[] {
+  return edgesOf(sources)
+    .filter(([from, to]) => DEPLOYMENT_TOOLS.test(from) && to.startsWith('tools/'))
+    .filter(([from, to]) => ![folderOf(from), 'tools/design'].includes(folderOf(to)))
+    .map(([from, to]) => `${from} imports ${to}`);
+}
+
+/** `generic` and `plain` stand for any product, and `host` for the operating system. */
+const IDS = Object.keys(ALL_PRODUCTS)
+  .filter((id) => !['generic', 'plain', 'host'].includes(id))
+  .join('|');
+const ID = String.raw`(?:\bid|[a-z]Id|\bproduct|\bsystem)\)?`;
+const PRODUCT_CODE = new RegExp(
+  [
+    String.raw`\b(?:translateSettings|splitSettings|expandSettings|readProductSettings\(product|moveVersionToName)\b`,
+    `${ID} [!=]== '(?:${IDS})'`,
+    String.raw`'(?:${IDS})'\]\.includes\(`,
+    String.raw`${ID}\.startsWith\('(?:${IDS})`,
+  ].join('|'),
+);
+
+/** The places where a tool reads the spellings of settings, or has a rule for one product. */
+function productCode(sources: Sources): string[] {
+  return Object.entries(sources).flatMap(([path, text]) => {
+    const [match] = path.startsWith('tools/') ? (PRODUCT_CODE.exec(text) ?? []) : [];
+    return match === undefined ? [] : `${path}: ${match}`;
+  });
+}
+
+test('the tools leave the reading of a deployment to its layer, and the rules of a product to the catalog', () => {
+  const sources = productSources();
+  expect(importsOfOtherTools(sources)).toEqual([]);
+  expect(productCode(sources)).toEqual([]);
+});
+
+test.each([
+  "import { b } from '../analyze-quorum/b.ts';",
+  "import { translateSettings } from '../../src/catalog/products/settings.ts';",
+  "if (product?.id !== 'mongodb') return;",
+  "const isSql = ['postgresql', 'mysql'].includes(id);",
+])('rejects in a tool: %s', (text) => {
+  const sources = { 'tools/run-simulation/a.ts': text };
+  expect([...importsOfOtherTools(sources), ...productCode(sources)]).toHaveLength(1);
 });
 
 test.each([

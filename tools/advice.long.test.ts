@@ -2,11 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { productsWith } from '../src/catalog/products/catalog.ts';
+import { findDetector } from '../src/deployment/detector.ts';
 import type { DistributedSolution } from '../src/runtime/schemas/solution.ts';
 import type { RetryReport } from './generate-retry-config/schema.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
 import type { TimeoutReport } from './tune-timeouts/schema.ts';
-import { findModel, otherTimeoutCalls } from './tune-timeouts/scope.ts';
+import { otherTimeoutCalls } from './tune-timeouts/scope.ts';
 
 const timeouts = toolCaller<TimeoutReport>('tune_timeouts');
 
@@ -44,12 +45,11 @@ test('every suggested timeout call has an answer with a source', async () => {
 });
 
 test('a Patroni key expires between ttl - loop_wait and ttl after a crash', async () => {
-  const settings = { ttl: '1m', loop_wait: 40, failsafe_mode: true };
+  const settings = { ttl: '1m', loop_wait: 40 };
   const result = await timeouts.resultOf({ system: 'patroni', rtt_ms: 1, settings });
   expect(result.failover_windows[0]).toMatchObject({ min_ms: 20_003, max_ms: 60_006 });
   expect(result.failover_ms.p50).toBe(40_000);
   expect(result.config.content).toBe('ttl: 60\nloop_wait: 40\nretry_timeout: 10\n');
-  expect(result.summary).toContain('Not modeled: failsafe_mode');
 });
 
 test('settings that violate a rule of the product are reported', async () => {
@@ -118,5 +118,5 @@ test.each([
   ['golang sarama', 'Sarama'],
   ['rancher rke2', 'Embedded etcd'],
 ])('the timeouts of %s are those of %s', (name, title) => {
-  expect(findModel(name)?.title).toBe(title);
+  expect(findDetector(name)?.title).toBe(title);
 });

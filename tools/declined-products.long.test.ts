@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { findProduct, isUnmodeledProduct } from '../src/catalog/products/catalog.ts';
 import { ALL_PRODUCTS } from '../src/catalog/products/products.ts';
+import { lacksDetector } from '../src/deployment/detector.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
-import { isUnmodeled } from './tune-timeouts/scope.ts';
 
 /** `raft` and `generic` name a protocol, which the tools do answer. */
 const PRODUCTS = Object.keys(ALL_PRODUCTS).filter((id) => id !== 'raft' && id !== 'generic');
@@ -35,7 +35,7 @@ interface Case {
 }
 
 const CASES: readonly Case[] = [
-  { tool: 'tune_timeouts', input: { rtt_ms: 1 }, isDeclined: isUnmodeled },
+  { tool: 'tune_timeouts', input: { rtt_ms: 1 }, isDeclined: lacksDetector },
   { tool: 'analyze_consistency', input: { reads: 'any' }, isDeclined: (name) => lacks(name, 'consistency') },
   { tool: 'run_simulation', input: { runs: 1 }, isDeclined: (name) => lacks(name, 'simulation') },
   { tool: 'solve_problem', input: { problem_type: 'consensus' }, isDeclined: isOutside, refusals: REFUSALS },
@@ -81,7 +81,7 @@ test.each(['aurora', 'postgres with pgpool'])('review_solution checks no claim a
     problem: { problem_type: 'replication', system, nodes: 3 },
     solution: { protocol: 'streaming replication', claims: [{ kind: 'survives_failures', failures: 2 }] },
   });
-  await expect(call).rejects.toThrow(/input\/invalid/);
+  expect(await call).toMatchObject({ verdict: 'unknown', claims: [], claims_checked: 0 });
 });
 
 test('a product without a modeled failover gets no retry policy of the generic design', async () => {

@@ -117,7 +117,7 @@ test.each<[string, object, RegExp, object]>([
   [
     'analyze_consistency',
     { system: 'redis', settings: { WAITAOF: 1 }, required: ['linearizable'] },
-    /lacks settings.WAITAOF/,
+    /settings.WAITAOF is not modeled/,
     { verdict: 'unknown' },
   ],
   [

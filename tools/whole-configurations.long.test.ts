@@ -38,7 +38,8 @@ test.each<[string, number, object, object, string]>([
     const changed = await analyze({ ...STOCK.get(system), ...decisive });
     expect([whole.verdict, changed.verdict].join(' '), String(whole.summary)).toBe(verdicts);
     expect(whole.checks).toEqual((await analyze(relevant)).checks);
-    expect(String(whole.summary).match(/ not used/g)).toHaveLength(1);
+    // A decline names only the settings that decide.
+    expect(String(whole.summary).match(/ not used|nothing was computed/g)).toHaveLength(1);
   },
 );
 
@@ -64,7 +65,7 @@ test.each(['redis', 'valkey'])('%s with Sentinel accepts the stock redis.conf', 
 test.each([
   ['cassandra', { default_secondary_index: 'sai' }, 'holds'],
   ['cassandra', { secondary_index: true }, 'unknown'],
-  ['kafka', { 'zookeeper.connect': 'zk:2181' }, 'unknown'],
+  ['kafka', { 'zookeeper.connect': 'zk:2181' }, 'holds'],
 ])('a simulation of %s with %j is %s', async (system, settings, verdict) => {
   expect(await call('run_simulation', { system, settings, scenario: 'none', runs: 1 })).toMatchObject({ verdict });
 });

@@ -96,13 +96,16 @@ describe.each(registry.tools.map((tool) => [tool.name, tool] as const))('%s', (_
       const summary = answers.get(JSON.stringify(request))?.summary;
       let notes: Text[] = [];
       const checked = rules.map((rule, index) => (input: Record<string, unknown>, budget: Budget) => {
-        const outcome = attempt(() => rule(input, budget));
+        const outcome = attempt(() => rule(input, budget, Object.keys(request)));
         if (!outcome.ok || outcome.value !== undefined) used.add(index);
-        const adjustment = (outcome.ok && outcome.value) || { undecided: undefined };
-        // A decline discards the notes of earlier rules.
-        if (adjustment.undecided !== undefined && adjustment.undecided.assumption === undefined) notes = [];
-        notes.push(...requiredNotes(adjustment));
-        return rule(input, budget);
+        for (const adjustment of outcome.ok ? present([outcome.value].flat()) : []) {
+          const { undecided } = adjustment;
+          // A decline discards the notes of earlier rules, and ends the list.
+          const isDeclined = undecided !== undefined && undecided.assumption === undefined;
+          notes = [...(isDeclined ? [] : notes), ...requiredNotes(adjustment)];
+          if (isDeclined) break;
+        }
+        return rule(input, budget, Object.keys(request));
       });
       attempt(() => readArguments({ ...tool, inputRules: checked }, request));
       // A refused request has no summary.
@@ -118,7 +121,9 @@ describe.each(registry.tools.map((tool) => [tool.name, tool] as const))('%s', (_
       expect(names, request).toEqual([...new Set(names)]);
       // In these rows, "none" is a value: no jitter, or a merge strategy that loses nothing.
       expect(
-        screen.match(/^(?! *(?:jitter mode|validated by|loses) ) *[a-z][a-z ]*? {2,}(?:none|-|\[\]|\{\})?$/gm) ?? [],
+        screen.match(
+          /^(?! *(?:jitter mode|validated by|loses|lost writes) ) *[a-z][a-z ]*? {2,}(?:none|-|\[\]|\{\})?$/gm,
+        ) ?? [],
         request,
       ).toEqual([]);
     }

@@ -15,6 +15,7 @@ import { REASON_CODES } from '../../src/kernel/services/reason-codes.ts';
 import type { GeneratedFile, ReadSource } from './generated-file.ts';
 import { table } from './markdown.ts';
 import { replaceBetweenMarkers } from './markers.ts';
+import { describeDefault } from './product-defaults.ts';
 import { valuesOf } from './setting-values.ts';
 
 export function generateLimitsTable(read: ReadSource): GeneratedFile {
@@ -44,7 +45,7 @@ export function generateSystemsTable(read: ReadSource): GeneratedFile {
     `\`${system.id}\``,
     `[${releaseOf(system)}](${system.facts[0]?.url})`,
     system.settings
-      .map((setting) => `\`${setting.name}\`: ${valuesOf(setting)}; default ${String(setting.default)}`)
+      .map((setting) => `\`${setting.name}\`: ${valuesOf(setting)}; ${describeDefault(system, setting)}`)
       .join('<br>'),
     simulatedAs(system),
   ]);

@@ -8,7 +8,7 @@ import { listText, type Text } from './text.ts';
 
 /** A rule adds nothing to the answer only if its change keeps the meaning of the request. */
 export interface Adjustment<Input> extends Additions {
-  readonly change: Partial<Input>;
+  readonly change?: Partial<Input>;
   /** Present if the request lacks something that decides the verdict, which then becomes `unknown`. */
   readonly undecided?: Undecided | undefined;
   /** The meanings that the rule did not choose. Each becomes an entry of `next_calls`. */
@@ -36,8 +36,14 @@ export interface Undecided {
   readonly isViolation?: boolean;
 }
 
-/** Returns undefined if the rule does not apply. */
-export type InputRule<Input> = (input: Input, budget: Budget) => Adjustment<Input> | undefined;
+/** Returns undefined if the rule does not apply. Several adjustments apply in their order. */
+export type InputRule<Input> = (
+  input: Input,
+  budget: Budget,
+  provided?: readonly string[],
+) => Adjustment<Input> | Adjustments<Input>;
+
+export type Adjustments<Input> = readonly (Adjustment<Input> | undefined)[] | undefined;
 
 export interface AdjustedInput<Input> {
   readonly input: Input;
@@ -53,21 +59,24 @@ export function applyInputRules<Input>(
   given: Input,
   rules: readonly InputRule<Input>[],
   budget: Budget = stepBudget(Infinity),
+  /** The names of the caller's arguments, which tell a given value from the same default. */
+  provided: readonly string[] = [],
 ): AdjustedInput<Input> {
   let input = given;
   const adjustments: Adjustment<Input>[] = [];
   for (const rule of rules) {
-    const adjustment = rule(input, budget);
+    const made = present([rule(input, budget, provided)].flat());
     // A rule that ran out of time may have missed a reason to withhold the verdict.
     failIfOutOfTime(budget);
-    if (adjustment === undefined) continue;
-    input = { ...input, ...adjustment.change };
-    const { undecided } = adjustment;
-    if (undecided !== undefined && undecided.assumption === undefined) {
-      const decline = { ...mergeAdditions(adjustment), outcome: undecided.reason };
-      return { input, additions: {}, undecided: [undecided], otherReadings: [], decline };
+    for (const adjustment of made) {
+      input = { ...input, ...adjustment.change };
+      const { undecided } = adjustment;
+      if (undecided !== undefined && undecided.assumption === undefined) {
+        const decline = { ...mergeAdditions(adjustment), outcome: undecided.reason };
+        return { input, additions: {}, undecided: [undecided], otherReadings: [], decline };
+      }
+      adjustments.push(adjustment);
     }
-    adjustments.push(adjustment);
   }
   const undecided = present(adjustments.map((each) => each.undecided));
   const otherReadings = adjustments.flatMap((each) => each.otherReadings ?? []);

@@ -114,19 +114,19 @@ function isWaitAssumed({ sticky_sessions: isSticky }: ConsistencyRequest, config
 
 /** Names the usual reading of the question that the analyzed read path does not cover. */
 function readPathNote(input: ConsistencyRequest, config: ReplicationConfig): Text {
-  const { system, reads } = input;
+  const { product, reads } = input;
   if (config.replication === 'leaderless') return '';
   if (config.replicas === 1)
     return 'This needs each write to be flushed to disk before it is acknowledged. Otherwise a crash loses recent writes.';
   if (config.reads === 'lease') return 'A lease prevents stale reads only while clock drift stays within its bound.';
   if (config.replication === 'synchronous') {
-    return system === undefined && config.reads === 'any'
+    return product === undefined && config.reads === 'any'
       ? 'This needs every replica to apply a write before it is acknowledged. If "synchronous" replicas only log it, reads can be stale (semi_synchronous).'
       : '';
   }
   if (isWaitAssumed(input, config))
     return text`Pinning a session to a replica does not give read-your-writes. Here, ${arg('sticky_sessions')} also means that it waits until that replica has applied its writes.`;
-  const isLeaderAssumed = system !== undefined && reads === undefined && config.reads === 'leader';
+  const isLeaderAssumed = product !== undefined && reads === undefined && config.reads === 'leader';
   return isLeaderAssumed && config.replication !== 'consensus' && !config.stickySessions
     ? text`Reads from a replica (${arg('reads', 'any')}) can be stale even without faults.`
     : '';

@@ -1,5 +1,6 @@
 /** Builds the replication configuration of a request from the product's settings and the generic arguments. */
-import { resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
+
+import type { DeployedProduct } from '../../src/deployment/deployment.ts';
 import {
   type PartialReplicationConfig,
   type ReplicationConfig,
@@ -12,7 +13,7 @@ import type { ConsistencyRequest } from './schema.ts';
 type ProductConfig = Omit<PartialReplicationConfig, 'replicas'>;
 
 export function configFrom(input: ConsistencyRequest): ReplicationConfig {
-  const product = input.system === undefined ? undefined : withFewerAcks(productConfig(input.system, input), input);
+  const product = input.product && withFewerAcks(productConfig(input.product, input.replicas), input);
   const overrides = defined({
     readQuorum: input.read_quorum,
     writeQuorum: input.write_quorum,
@@ -36,8 +37,7 @@ function withFewerAcks(
 }
 
 /** The configuration that the product's settings give, without the generic arguments. */
-export function productConfig(name: string, { settings, replicas }: ConsistencyRequest): ProductConfig {
-  const product = resolveProduct(name, 'replication');
-  invariant(product.consistency !== undefined, 'a product without a consistency model has its own report');
-  return product.consistency(settingsOf(product, settings), replicas);
+export function productConfig(product: DeployedProduct, replicas: number): ProductConfig {
+  invariant(product.consistency !== undefined, 'a product without a consistency model is declined');
+  return product.consistency(product.values, replicas);
 }

@@ -3,8 +3,11 @@
  * configuration that meets the requirements.
  */
 
-import { mainCaveatOf, readBehaviorOf, resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
+import { type ProductRemedy, productRemedy } from '../../src/deployment/consistency-remedy.ts';
+import type { DeployedProduct } from '../../src/deployment/deployment.ts';
+import { mainCaveatOf, readBehaviorOf } from '../../src/deployment/guarantees.ts';
+import { describeIgnoredSettings } from '../../src/deployment/ignored-settings.ts';
+import { deploymentReport } from '../../src/deployment/report.ts';
 import { analyzeGuarantees, type Guarantees } from '../../src/engines/consistency/guarantees/analyze-guarantees.ts';
 import { cheapestConfigs, type PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
 import { quorumsIntersect } from '../../src/engines/consistency/guarantees/hazards.ts';
@@ -14,28 +17,21 @@ import { tradeOffOf } from '../../src/engines/consistency/guarantees/trade-off.t
 import { type Additions, type Answer, addToAnswer } from '../../src/kernel/answer.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import type { Fact } from '../../src/kernel/fact.ts';
-import { withRelease } from '../../src/kernel/fact.ts';
+import { type Fact, withRelease } from '../../src/kernel/fact.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { ignoredWhen, unusedArguments } from '../../src/kernel/ignored-arguments.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { holdsIfExercised, type Verdict, violated } from '../../src/kernel/verdict.ts';
-import { describeIgnoredSettings } from '../analyze-quorum/ignored-settings.ts';
 import { answerOf, evidenceOf, referencesOf } from './answer.ts';
 import { configFrom, productConfig } from './configuration.ts';
 import type { Findings } from './findings.ts';
-import { type ProductRemedy, productRemedy } from './product-remedy.ts';
 import { remedyCalls } from './remedy-calls.ts';
 import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
 import { timingOf } from './timing.ts';
-import { lacksConsistencyModel, undecidedReport, unmodeledReport } from './unmodeled-report.ts';
 
 export function handleAnalyzeConsistency(input: ConsistencyRequest, budget: Budget): ConsistencyReport {
-  if (input.system !== undefined && lacksConsistencyModel(input)) return unmodeledReport(input.system, input);
   const config = configFrom(input);
   const premises = defined({ premises: premisesOf(input, config) });
-  const [doubt, ...otherDoubts] = input.doubts ?? [];
-  if (doubt !== undefined) return { ...undecidedReport({ outcome: doubt, conditions: otherDoubts }), ...premises };
   const analysis = analyzeGuarantees(config);
   const { required = [] } = input;
   const missing = analysis.violates.filter(({ model }) => required.includes(model));
@@ -54,6 +50,7 @@ export function handleAnalyzeConsistency(input: ConsistencyRequest, budget: Budg
     ...timing?.fields,
     ...(cheapest.length === 0 ? {} : { cheapest: cheapest.map(pricedRow) }),
     ...premises,
+    ...defined({ deployment: deploymentReport({ product: input.product }, input.replicas) }),
     evidence: evidenceOf(findings),
     references: referencesOf(findings),
     ...(calls.length === 0 ? {} : { next_calls: calls }),
@@ -61,41 +58,32 @@ export function handleAnalyzeConsistency(input: ConsistencyRequest, budget: Budg
   return addToAnswer(report, ...ignoredInput(input, config));
 }
 
-function caveatOf({ system, settings, replicas }: ConsistencyRequest, config: ReplicationConfig): string {
+function caveatOf({ product, replicas }: ConsistencyRequest, config: ReplicationConfig): string {
   // Quorums that do not intersect explain the stale reads by themselves.
-  if (system === undefined || (config.replication === 'leaderless' && !quorumsIntersect(config))) return '';
+  if (product === undefined || (config.replication === 'leaderless' && !quorumsIntersect(config))) return '';
   // The caveats of a leader-based product concern its followers.
   if (config.replication !== 'leaderless' && config.replicas === 1) return '';
-  const product = resolveProduct(system, 'replication');
   // A fixed read behavior does not depend on the input, so it is only a premise.
-  const row = readFactOf(product, settings, config);
+  const row = readFactOf(product, config);
   if (row !== undefined) return row === product.readBehavior ? '' : row.text;
   // The replicas of one shard may be too few for a whole cluster.
-  const caveat = attempt(() => mainCaveatOf(system, settings, replicas));
+  const caveat = attempt(() => mainCaveatOf(product, replicas));
   return caveat.ok ? caveat.value : '';
 }
 
-function readFactOf(
-  product: ProductFacet<'replication'>,
-  settings: ConsistencyRequest['settings'],
-  { reads }: ReplicationConfig,
-): Fact | undefined {
-  return (reads === 'any' ? product.replicaReads : undefined) ?? readBehaviorOf(product, settings);
+function readFactOf(product: DeployedProduct, { reads }: ReplicationConfig): Fact | undefined {
+  return (reads === 'any' ? product.replicaReads : undefined) ?? readBehaviorOf(product);
 }
 
-function premisesOf({ system, settings }: ConsistencyRequest, config: ReplicationConfig): Fact[] | undefined {
-  if (system === undefined) return undefined;
-  const product = resolveProduct(system, 'replication');
-  return withRelease(product.facts.concat(readFactOf(product, settings, config) ?? []), product.versions);
+function premisesOf({ product }: ConsistencyRequest, config: ReplicationConfig): Fact[] | undefined {
+  return product && withRelease(product.facts.concat(readFactOf(product, config) ?? []), product.versions);
 }
 
 function productOf(input: ConsistencyRequest): Findings['product'] {
-  const { system, settings, replicas, required = [] } = input;
-  if (system === undefined) return undefined;
-  const product = resolveProduct(system, 'replication');
+  const { product, replicas, required = [] } = input;
+  if (product === undefined) return undefined;
   if (required.length === 0) return { ...product, remedy: undefined };
-  const remedyWith = (reads?: ReplicationConfig['reads']) =>
-    productRemedy(product, settingsOf(product, settings), replicas, required, reads);
+  const remedyWith = (reads?: ReplicationConfig['reads']) => productRemedy(product, replicas, required, reads);
   // Advice keeps the caller's read path if any setting makes it work.
   const keepingReads = input.reads === undefined ? undefined : remedyWith(input.reads);
   const remedy = keepingReads ?? remedyWith();
@@ -134,12 +122,12 @@ function ignoredInput(input: ConsistencyRequest, config: ReplicationConfig): Add
   return [
     { ignored },
     describeIgnoredSettings(
-      input,
-      (settings) => [
-        configFrom({ ...input, settings }),
-        caveatOf({ ...input, settings }, config),
+      input.product,
+      (product) => [
+        configFrom({ ...input, product }),
+        caveatOf({ ...input, product }, config),
         // The argument `reads` would hide the effect of a setting that selects the same read path.
-        input.system === undefined ? undefined : productConfig(input.system, { ...input, settings }).reads,
+        productConfig(product, input.replicas).reads,
       ],
       'the guarantees',
     ),

@@ -1,6 +1,6 @@
 /** Returns the remedy for a violated requirement as a call, so that the caller can confirm it with the same analysis. */
 
-import { translateSettings } from '../../src/catalog/products/settings.ts';
+import { statedSettings, withSettings } from '../../src/deployment/deployment.ts';
 import type { PricedConfig } from '../../src/engines/consistency/guarantees/cheapest-config.ts';
 import type { ReplicationConfig } from '../../src/engines/consistency/guarantees/replication-config.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -13,7 +13,7 @@ export function remedyCalls(findings: Findings, request: ConsistencyRequest): Ne
   const { config, missing, required, product } = findings;
   const closest = closestConfig(findings);
   if (missing.length === 0 || closest === undefined) return [];
-  const change = product === undefined ? genericArguments(closest.config) : productArguments(product, request);
+  const change = product === undefined ? genericArguments(closest.config) : remedyArguments(product, request);
   return [
     {
       purpose: 'A configuration that guarantees the required models',
@@ -36,14 +36,14 @@ function genericArguments(config: ReplicationConfig): NextCall['arguments'] {
 }
 
 /** Generic arguments such as `read_quorum` are omitted, because they would override the changed settings. */
-function productArguments(
+function remedyArguments(
   product: NonNullable<Findings['product']>,
-  request: ConsistencyRequest,
+  { replicas }: ConsistencyRequest,
 ): NextCall['arguments'] {
   const { id: system, remedy } = product;
-  const settings = { ...translateSettings(product, request.settings ?? {}), ...remedy?.settings };
-  const own = productConfig(system, { ...request, settings });
+  const changed = withSettings(product, remedy?.settings ?? {});
+  const own = productConfig(changed, replicas);
   const reads =
     own.replication === 'leaderless' || own.reads === remedy?.config.reads ? undefined : remedy?.config.reads;
-  return defined({ system, settings, reads });
+  return defined({ system, settings: statedSettings(changed), reads });
 }

@@ -1,10 +1,13 @@
 import { productsWith } from '../../src/catalog/products/catalog.ts';
+import { ignoredWhen } from '../../src/kernel/ignored-arguments.ts';
+import { arg, text } from '../../src/kernel/text.ts';
 import { chartsField } from '../../src/render/diagrams/charts-page.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefConsistency } from './brief-consistency.ts';
 import { handleAnalyzeConsistency } from './handler.ts';
 import { CONSISTENCY_INPUT_RULES } from './input-rules.ts';
 import { consistencyReportSchema, consistencyRequestSchema } from './schema.ts';
+import { declinedFields } from './unmodeled-report.ts';
 
 export const analyzeConsistency = defineTool({
   name: 'analyze_consistency',
@@ -53,6 +56,8 @@ export const analyzeConsistency = defineTool({
     },
   ],
   inputRules: CONSISTENCY_INPUT_RULES,
+  declinedFields,
+  ignored: ({ system }) => ignoredWhen(system === undefined, ['settings'], text`no ${arg('system')} is given`),
   run: (request, { budget }) => handleAnalyzeConsistency(request, budget),
   brief: briefConsistency,
 });

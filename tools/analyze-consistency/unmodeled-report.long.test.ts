@@ -18,10 +18,10 @@ test.each<[string, object, RegExp]>([
   [
     'mysql',
     { reads: 'any', settings: { causal_reads: 'local' } },
-    /^The model lacks settings.causal_reads,.* Look up which node/,
+    /^settings.causal_reads is not modeled.* Look up which node/,
   ],
-  ['postgres', { reads: 'any', settings: { sticky_seconds: 5 } }, /^The model lacks settings.sticky_seconds/],
-  ['postgres', { reads: 'any', settings: { pin_seconds: 5 } }, /^The model lacks settings.pin_seconds/],
+  ['postgres', { reads: 'any', settings: { sticky_seconds: 5 } }, /^settings.sticky_seconds is not modeled/],
+  ['postgres', { reads: 'any', settings: { pin_seconds: 5 } }, /^settings.pin_seconds is not modeled/],
   ['cassandra', { settings: { cl: 'QUORUM', view: true } }, /indexes and views can lag/],
   ['clickhouse', { settings: { engine: 'Distributed' } }, /^(?!.*insert_quorum).*value of settings.engine/],
 ])('%s with %j gets the deciding fact, and no outcome in any field', async (system, input, fact) => {
@@ -50,7 +50,7 @@ test.each<[string, object, RegExp]>([
 
 test('the next step for an unmodeled setting lists the modeled ones', async () => {
   const { next_steps: steps } = await analyze('mongodb', { settings: { causal_session: true } });
-  expect(steps.join(' ')).toMatch(/without settings.causal_session.*causalConsistency/);
+  expect(steps.join(' ')).toMatch(/The modeled settings are: .*causalConsistency/);
 });
 
 test('a timeout or a retry option does not prevent a verdict', async () => {

@@ -1,27 +1,23 @@
 /**
- * The report for a product or a decisive setting without a consistency model: documented behavior and the facts that
+ * The answer for a product or a decisive setting without a consistency model: documented behavior and the facts that
  * decide the answer. It states no computed outcome, not even a conditional one, because that can be the opposite of the
  * product's behavior.
  */
 
-import { findProduct, isUnmodeledProduct, productById, readBehaviorOf } from '../../src/catalog/products/catalog.ts';
+import { findBaseProduct } from '../../src/catalog/products/catalog.ts';
+import type { Topic } from '../../src/catalog/products/configuration.ts';
 import { outageTopics } from '../../src/catalog/products/decisive-settings.ts';
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
-import { splitSettings } from '../../src/catalog/products/settings.ts';
-import type { Answer } from '../../src/kernel/answer.ts';
-import { defined } from '../../src/kernel/defined.ts';
-import type { Fact } from '../../src/kernel/fact.ts';
-import { withRelease } from '../../src/kernel/fact.ts';
-import { formatList } from '../../src/kernel/format.ts';
-import { arg, listText, text } from '../../src/kernel/text.ts';
-import { unknown } from '../../src/kernel/verdict.ts';
-import { baseOfVariant } from '../analyze-quorum/product-rules.ts';
-import { namesOf, unmodeledSettings } from '../analyze-quorum/unmodeled-settings.ts';
-import { listSettings } from '../audit-cluster/wording.ts';
+import { type DeployedProduct, productArguments, unconfigured } from '../../src/deployment/deployment.ts';
+import { readBehaviorOf } from '../../src/deployment/guarantees.ts';
+import { unmodeledName } from '../../src/deployment/read-product.ts';
+import { decisiveAmong } from '../../src/deployment/unmodeled-settings.ts';
+import { listSettings } from '../../src/deployment/wording.ts';
+import { type Fact, withRelease } from '../../src/kernel/fact.ts';
+import type { Adjustment } from '../../src/kernel/input-rules.ts';
+import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
 import { productConfig } from './configuration.ts';
-import type { ConsistencyReport, ConsistencyRequest } from './schema.ts';
+import type { ConsistencyArguments, ConsistencyRequest } from './schema.ts';
 
-type Product = ProductFacet<'replication'>;
 type Mode = NonNullable<ConsistencyRequest['replication']>;
 
 const REPLICA_READS =
@@ -39,112 +35,73 @@ const DECIDING_FACTS: Readonly<Record<Mode, string>> = {
     'Look up how it serves reads. A local read on a follower or a deposed leader can be stale, but a read that first waits for the commit index of a confirmed leader cannot.',
 };
 
-/** Caches and sticky routing change no outage, but decide what a read returns. */
-const READ_PATH = /cache|stick/i;
-/** A duration that is no timeout may be the time after a write in which a client reads from the primary. */
-const ROUTING_WINDOW = /^(?!.*(?:timeout|interval|heartbeat|election|tick|staleness)).*(?:seconds|[._-]ms)$/i;
-
-/** The unmodeled settings that could change what a read returns. */
-export function decisiveSettingsOf(request: ConsistencyRequest): string[] {
-  const product = findProduct(request.system ?? '', 'replication');
-  const { decisive, unused } = unmodeledSettings(request, [...outageTopics(true), 'reads']);
-  if (product === undefined || productById(product.id).configuration !== undefined) return namesOf(decisive);
-  return [...namesOf(decisive), ...unused.filter((name) => READ_PATH.test(name) || ROUTING_WINDOW.test(name))];
+/** Declines a request. `reason` is a clause. */
+export function doubted(reason: Text): Adjustment<object> {
+  return { undecided: { reason: text`No guarantee was confirmed or refuted, because ${reason}.` } };
 }
 
-export function lacksConsistencyModel(request: ConsistencyRequest): boolean {
-  const { system } = request;
-  if (system === undefined) return false;
-  if (decisiveSettingsOf(request).length > 0) return true;
-  const product = findProduct(system, 'replication');
-  return product === undefined ? isUnmodeledProduct(system, 'replication') : product.consistency === undefined;
-}
-
-/** The fact that an unmodeled setting or variant of a modeled product may change. */
-export function decidingFactOf(product: Product, request: ConsistencyRequest): string {
-  const { modeled } = splitSettings(product, request.settings ?? {});
-  const { replication } = productConfig(product.id, { ...request, settings: modeled });
-  return DECIDING_FACTS[replication === 'synchronous' ? 'asynchronous' : replication];
-}
-
-export function unmodeledReport(system: string, input: ConsistencyRequest): ConsistencyReport {
-  const product = findProduct(system, 'replication');
+export function declineVariant(request: ConsistencyArguments): Adjustment<object> | undefined {
+  const system = unmodeledName(request);
+  if (system === undefined) return undefined;
+  const base = findBaseProduct(system, 'replication');
+  if (base?.consistency === undefined) return describeProduct(system, undefined, request);
   return {
-    ...undecidedReport(describeUnmodeled(system, product, input)),
-    ...(product && {
-      premises: withRelease([documentedReads(product, input) ?? [], product.facts].flat(), product.versions),
-      next_calls: [
-        {
-          purpose: 'The outages that these settings survive',
-          tool: 'analyze_quorum',
-          arguments: defined({ system, settings: input.settings }),
-        },
-      ],
-    }),
-  };
-}
-
-/** A report without any computed field, because the model may not describe the product. */
-export function undecidedReport(answer: Answer): ConsistencyReport {
-  return {
-    ...unknown({ ...answer, basis: 'proof', exercised: { consistency_models: 0 } }),
-    guarantees: [],
-    guarantees_without_faults: [],
-    violates: [],
-    evidence: [],
-    references: [],
-  };
-}
-
-function describeUnmodeled(system: string, product: Product | undefined, input: ConsistencyRequest): Answer {
-  if (product?.consistency !== undefined) return describeSettings(product, input);
-  const base = baseOfVariant(system);
-  if (base?.consistency === undefined) return describeProduct(system, product, input);
-  return {
-    outcome: `No guarantee was confirmed or refuted, because ${system} may replicate or route reads differently from plain ${base.title}.`,
-    remedy: decidingFactOf(base, input),
+    ...doubted(`${system} may replicate or route reads differently from plain ${base.title}`),
+    remedy: decidingFactOf(unconfigured(base), request),
     nextSteps: [text`For plain ${base.title}, pass ${arg('system', base.id)}.`],
   };
 }
 
-/** An unmodeled setting may void the documented behavior. */
-function documentedReads(product: Product, input: ConsistencyRequest): Fact | undefined {
-  if (decisiveSettingsOf(input).length > 0) return undefined;
-  return readBehaviorOf(product, splitSettings(product, input.settings ?? {}).modeled);
+export function declineProduct(request: ConsistencyArguments & ConsistencyRequest): Adjustment<object> | undefined {
+  const { product } = request;
+  if (product === undefined || product.consistency !== undefined) return undefined;
+  const decisive = decisiveNames(product);
+  const check =
+    decisive.length === 0 ? undefined : `Check your value of ${listSettings(decisive)} in the product's documentation.`;
+  const declined = describeProduct(product.title, documentedReads(product)?.text, request);
+  return { ...declined, conditions: [check, ...(declined.conditions ?? [])] };
 }
 
-function decisivePaths(input: ConsistencyRequest): string {
-  return listSettings(decisiveSettingsOf(input));
+/** The fact that an unmodeled setting or variant of a modeled product may change. */
+export function decidingFactOf(product: DeployedProduct, { replicas }: ConsistencyRequest): string {
+  const { replication } = productConfig(product, replicas);
+  return DECIDING_FACTS[replication === 'synchronous' ? 'asynchronous' : replication];
 }
 
-function describeSettings(product: Product, input: ConsistencyRequest): Answer {
-  const paths = decisivePaths(input);
-  const modeled = formatList(product.settings.map(({ name }) => name));
+export function declinedFields({ product }: ConsistencyRequest) {
+  const purpose = 'The outages that these settings survive';
   return {
-    outcome: `The model lacks ${paths}, which can change what a read of ${product.title} returns, so no guarantee was confirmed or refuted.`,
-    remedy: decidingFactOf(product, input),
-    nextSteps: [
-      `Repeat the call without ${paths} only if that changes neither which node serves a read nor what a read or commit waits for.`,
-      `The modeled settings are: ${modeled}.`,
-    ],
+    ...{ guarantees: [], guarantees_without_faults: [], violates: [], evidence: [], references: [] },
+    ...(product && { premises: withRelease([documentedReads(product) ?? [], product.facts].flat(), product.versions) }),
+    ...(product &&
+      !product.consistency && {
+        next_calls: [{ purpose, tool: 'analyze_quorum', arguments: productArguments(product) }],
+      }),
   };
 }
 
-function describeProduct(system: string, product: Product | undefined, input: ConsistencyRequest): Answer {
+/** An unmodeled setting may void the documented behavior. */
+function documentedReads(product: DeployedProduct): Fact | undefined {
+  return decisiveNames(product).length > 0 ? undefined : readBehaviorOf(product);
+}
+
+export const CONSISTENCY_TOPICS: readonly Topic[] = [...outageTopics(true), 'reads'];
+
+function decisiveNames(product: DeployedProduct): string[] {
+  return decisiveAmong(product, product.otherSettings, CONSISTENCY_TOPICS).map(({ name }) => name);
+}
+
+function describeProduct(title: string, behavior: string | undefined, input: ConsistencyArguments): Adjustment<object> {
   const { read_quorum: reads, write_quorum: writes } = input;
-  const title = product?.title ?? system;
-  const paths = decisivePaths(input);
-  const behavior = product && documentedReads(product, input)?.text;
   const ignored = (['settings', 'replication', 'reads', 'read_quorum', 'write_quorum'] as const).filter(
     (name) => input[name] !== undefined,
   );
   const mode = input.replication ?? (reads === undefined || writes === undefined ? 'asynchronous' : 'leaderless');
   return {
-    outcome: `The consistency of ${title} is not modeled, so no guarantee was confirmed or refuted.`,
+    undecided: { reason: `The consistency of ${title} is not modeled, so no guarantee was confirmed or refuted.` },
     remedy: behavior === undefined ? DECIDING_FACTS[mode] : undefined,
     conditions: [
       behavior === undefined ? undefined : `From the documentation of ${title}: ${behavior}`,
-      paths === '' ? undefined : `Check your value of ${paths} in the product's documentation.`,
       ignored.length > 0
         ? text`${listText(ignored.map((name) => arg(name)))} had no effect on this answer.`
         : undefined,

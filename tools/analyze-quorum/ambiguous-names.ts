@@ -1,11 +1,11 @@
 /** Refuses a name in `down` or `behind` that has several readings or none, and shows the call for each reading. */
 import { majorityOf } from '../../src/catalog/products/voting.ts';
+import type { QuorumModel } from '../../src/deployment/survival/quorum-model.ts';
+import { listNames } from '../../src/deployment/wording.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
-import { listNames } from '../audit-cluster/wording.ts';
-import type { QuorumModel } from './quorum-model.ts';
 import { type QuorumRequest, quorumRequestSchema } from './schema.ts';
 
 /** Maps informal names to node ids. */
@@ -65,7 +65,7 @@ export function failOnReadings(
 function withoutDefaults(request: QuorumRequest): Record<string, unknown> {
   const defaults: Record<string, unknown> = quorumRequestSchema.parse({});
   return Object.fromEntries(
-    Object.entries(request).filter(
+    Object.entries({ ...request, ...(request.nodes && { sites: undefined }) }).filter(
       ([name, value]) => name in quorumRequestSchema.shape && value !== undefined && value !== defaults[name],
     ),
   );

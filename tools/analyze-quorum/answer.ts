@@ -2,13 +2,9 @@
  * Assembles the answer of `analyze_quorum`. The outcome states the violated properties, or else what holds and
  * what the verdict leaves out. A weakness that was not asked about follows as a warning, together with its remedy.
  */
-import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
-import { formatList, plural, toSentence } from '../../src/kernel/format.ts';
-import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
-import type { VerdictStatus } from '../../src/kernel/verdict.ts';
-import { listNames, withAdjacentRemedy } from '../audit-cluster/wording.ts';
-import { type DecidingDefault, formatSettings } from './alternatives.ts';
-import { describeSizes, describeTolerance, requestedFigures, strategyClause } from './describe-figures.ts';
+
+import { formatSettings } from '../../src/catalog/products/settings.ts';
+import type { DecidingDefault } from '../../src/deployment/survival/alternatives.ts';
 import {
   describeAssumed,
   describeAssumedSize,
@@ -20,14 +16,25 @@ import {
   placementAdvice,
   promotionSentence,
   siteLossClause,
-} from './describe-outage.ts';
-import { describeRecovery, describeRemedy } from './describe-remedy.ts';
+} from '../../src/deployment/survival/describe-outage.ts';
+import { describeRecovery, describeRemedy } from '../../src/deployment/survival/describe-remedy.ts';
+import { describeSizes, describeTolerance } from '../../src/deployment/survival/describe-sizes.ts';
+import {
+  describeProductChange,
+  type ProductChange,
+  productChangeOf,
+} from '../../src/deployment/survival/product-change.ts';
+import { type Property, survivesZoneLoss } from '../../src/deployment/survival/properties.ts';
+import { domainAssumptions, domainKind, requiredKinds } from '../../src/deployment/survival/requirements.ts';
+import { listNames, withAdjacentRemedy } from '../../src/deployment/wording.ts';
+import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
+import { formatList, plural, toSentence } from '../../src/kernel/format.ts';
+import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
+import type { VerdictStatus } from '../../src/kernel/verdict.ts';
+import { requestedFigures, strategyClause } from './describe-figures.ts';
 import { asksForStrategy, goalAssumptions } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
 import { nextSteps } from './next-steps.ts';
-import { describeProductChange, type ProductChange, productChangeOf } from './product-change.ts';
-import { type Property, survivesZoneLoss } from './properties.ts';
-import { domainAssumptions, domainKind, requiredKinds } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 import { voterRemovalOf } from './voter-removal.ts';
 
@@ -290,7 +297,7 @@ function commonNotes(analysis: Analysis): Additions {
   const isDecisive = ({ changesResult }: DecidingDefault): boolean => changesResult || !hasRequirement;
   const stated = [
     ...defaults.filter(isDecisive).flatMap((each) => Object.keys(each.assumed)),
-    ...(request.decidingSettings ?? []),
+    ...findings.decidingSettings,
   ];
   const unstated = Object.entries(model.product?.defaulted ?? {}).filter(([name]) => !stated.includes(name));
   const assumed = [
@@ -298,7 +305,7 @@ function commonNotes(analysis: Analysis): Additions {
     ...unstated.map(([name, value]) => `${name}=${value}, the default`),
     findings.keepsWrites ? model.product?.rules.keepsWritesIf : undefined,
     ...domainAssumptions(model.system, request),
-    ...(model.scope ?? []).filter((clause) => !request.decidingSettings?.some((name) => clause.startsWith(`${name}=`))),
+    ...(model.scope ?? []).filter((clause) => !findings.decidingSettings.some((name) => clause.startsWith(`${name}=`))),
     removal && 'the nodes fail at once',
     model.isSizeAssumed && hasRequirement ? plural(model.system.nodes.length, 'node') : undefined,
   ];

@@ -1,52 +1,33 @@
 /** Rejects contradictory requests, and arguments that require another argument, instead of silently ignoring them. */
 
-import { nodesAtSites } from '../../src/catalog/products/nodes-at-sites.ts';
+import { withRolesApplied } from '../../src/deployment/survival/nodes.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { arg, joinText, spellText, type Text, text } from '../../src/kernel/text.ts';
 import type { QuorumRequest } from './schema.ts';
 
-export function rejectContradictions(request: QuorumRequest): void {
-  rejectConflictingCounts(request);
+export function rejectContradictions(given: QuorumRequest): undefined {
+  const request = withRolesApplied(given);
   rejectSeveralSources(request);
   rejectUnknownZones(request);
-  for (const rule of RULES) {
-    if (rule.isViolated(request)) {
-      fail('input/conflict', {
-        message: `${rule.argument} has no effect without ${spellText(rule.needs)}`,
-        path: rule.argument,
-        expected: spellText(rule.needs),
-        nextStep: text`Remove ${arg(rule.argument)}, or add ${rule.needs}.`,
-      });
-    }
-  }
+  const rule = RULES.find(({ isViolated }) => isViolated(request));
+  return rule && failOnUnusedArgument(rule.argument, rule.needs);
 }
 
-function rejectConflictingCounts({ nodes, node_count: nodeCount, sites }: QuorumRequest): void {
-  if (nodes !== undefined && sites !== undefined) {
-    fail('input/conflict', {
-      message: 'nodes and sites both define the nodes',
-      path: 'sites',
-      expected: 'one of the two',
-      nextStep: text`Remove ${arg('sites')}, and set a zone on each node.`,
-    });
-  }
-  nodesAtSites(sites, nodeCount, 'node_count');
-  if (nodes === undefined || nodeCount === undefined || nodes.length === nodeCount) return;
-  fail('input/conflict', {
-    message: `node_count is ${nodeCount}, but ${nodes.length} nodes are listed`,
-    path: 'node_count',
-    received: renderReceived(nodeCount),
-    expected: String(nodes.length),
-    nextStep: text`Set either ${arg('nodes')} or ${arg('node_count')}, not both.`,
+export function failOnUnusedArgument(argument: string, needs: Text): never {
+  return fail('input/conflict', {
+    message: `${argument} has no effect without ${spellText(needs)}`,
+    path: argument,
+    expected: spellText(needs),
+    nextStep: text`Remove ${arg(argument)}, or add ${needs}.`,
   });
 }
 
 /** The arguments that define the quorums. At most one may be set; with none, the quorums follow from sizes or votes. */
 const SOURCES = {
   search: (request: QuorumRequest) => request.search,
-  system: (request: QuorumRequest) => request.system !== undefined && request.membership_change === undefined,
+  system: (request: QuorumRequest) => request.product !== undefined && request.membership_change === undefined,
   replication_factor: (request: QuorumRequest) =>
-    request.replication_factor !== undefined && request.system === undefined,
+    request.replication_factor !== undefined && request.product === undefined,
   reads: (request: QuorumRequest) => request.reads !== undefined || request.writes !== undefined,
   construction: (request: QuorumRequest) => request.construction !== undefined,
   membership_change: (request: QuorumRequest) => request.membership_change !== undefined,
@@ -98,14 +79,9 @@ const RULES: readonly Rule[] = [
     isViolated: ({ node_count: count, membership_change: change }) => count !== undefined && change !== undefined,
   },
   {
-    argument: 'settings',
-    needs: arg('system'),
-    isViolated: ({ settings, system }) => settings !== undefined && system === undefined,
-  },
-  {
     argument: 'fault_model',
     needs: 'a system that tolerates Byzantine faults (these products tolerate only crashes)',
-    isViolated: ({ fault_model: model, system }) => system !== undefined && model !== 'crash',
+    isViolated: ({ fault_model: model, product }) => product !== undefined && model !== 'crash',
   },
   {
     argument: 'shape',

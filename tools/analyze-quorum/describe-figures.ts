@@ -1,8 +1,7 @@
-/** Clauses about the sizes, the tolerance, the strategy, the availability and the durability of a quorum system. */
+/** Clauses about the strategy, the availability and the durability of a quorum system. */
 
-import { voters } from '../../src/catalog/products/voting.ts';
 import { formatDuration } from '../../src/kernel/duration.ts';
-import { formatAvailability, formatNumber, plural } from '../../src/kernel/format.ts';
+import { formatAvailability, formatNumber } from '../../src/kernel/format.ts';
 import { roundSignificant } from '../../src/kernel/rounding.ts';
 import { asksForLoad, asksForStrategy, hasCapacities, isStrategyOptional } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
@@ -12,39 +11,6 @@ import type { QuorumRequest } from './schema.ts';
 export function requestedFigures(request: QuorumRequest, findings: QuorumFindings): string[] {
   const strategy = asksForStrategy(request) ? strategyClause(request, findings) : '';
   return [durabilityClause(findings), strategy, availabilityClause(findings)];
-}
-
-/** E.g. "5 nodes: quorums of 3". */
-export function describeSizes({ model, structure }: Pick<QuorumFindings, 'model' | 'structure'>): string {
-  const { read_quorums: reads, write_quorums: writes } = structure;
-  const n = model.system.nodes.length;
-  const layout = model.product?.rules.layout;
-  const sizes =
-    layout ??
-    (reads.smallest === writes.smallest
-      ? `quorums of ${writes.smallest}${haveOneSize(reads) && haveOneSize(writes) ? '' : ' or more'}`
-      : `reads need at least ${reads.smallest}, writes at least ${writes.smallest}`);
-  const voting = model.product === undefined || layout !== undefined ? n : voters(model.product.members).length;
-  return `${plural(n, 'node')}${voting < n ? `, ${voting} voting` : ''}: ${sizes}`;
-}
-
-/** Checks only the listed quorums, which are the smallest. */
-function haveOneSize({ smallest, minimal }: QuorumFindings['structure']['read_quorums']): boolean {
-  return minimal.every((quorum) => quorum.length === smallest);
-}
-
-/** A predicate, e.g. "survives 2 failures". */
-export function describeTolerance({ model, structure, now }: QuorumFindings): string {
-  const { failure_tolerance: tolerance, resilience } = structure;
-  // A change happens during the outage, so its tolerance with all members up would mislead.
-  if (model.membership !== undefined && now?.further_failures !== undefined)
-    return now.writes
-      ? `survives ${plural(Math.min(now.further_failures, tolerance ?? 0), 'more failure')}`
-      : 'has too few members up';
-  if (tolerance === undefined) return 'has an undecided failure tolerance';
-  const crashes = resilience.overall ?? tolerance;
-  const crashOnly = crashes > tolerance ? ` (${crashes} if they only crash)` : '';
-  return `survives ${plural(tolerance, 'failure')}${crashOnly}`;
 }
 
 export function strategyClause(request: QuorumRequest, { strategy, now, isStrategyCurrent }: QuorumFindings): string {

@@ -1,5 +1,6 @@
 /** The strategy part of a quorum report: the requested workload and limits, and the optimum with its certificate. */
 
+import { nameNodes, type QuorumStructure } from '../../src/deployment/survival/describe-structure.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import {
   optimizeStrategy,
@@ -14,7 +15,6 @@ import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber, plural } from '../../src/kernel/format.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { arg, spellText, type Text, text } from '../../src/kernel/text.ts';
-import { nameNodes, type QuorumStructure } from './describe-structure.ts';
 import { roundFloatError } from './round-float-error.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 
@@ -177,5 +177,5 @@ export function omitsQuorums(
 
 /** A product chooses its own replicas, so an optimal strategy is only an extra unless the request asks for one. */
 export function isStrategyOptional(request: QuorumRequest): boolean {
-  return request.system !== undefined && request.membership_change === undefined && !asksForLoad(request);
+  return request.product !== undefined && request.membership_change === undefined && !asksForLoad(request);
 }

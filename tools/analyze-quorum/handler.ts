@@ -1,45 +1,47 @@
 /** Handler for `analyze_quorum`: builds the quorum system of a request, analyzes it and assembles the report. */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
+import { settingsOfChoices } from '../../src/deployment/deciding-settings.ts';
+import { quorumDiagram } from '../../src/deployment/picture/cluster-diagram.ts';
+import { drawCluster } from '../../src/deployment/picture/draw-cluster.ts';
+import { deploymentReport } from '../../src/deployment/report.ts';
+import { decidingDefaults } from '../../src/deployment/survival/alternatives.ts';
+import { settingsDecidingSurvival, survivalVerdict } from '../../src/deployment/survival/assumed-values.ts';
+import { withBudget } from '../../src/deployment/survival/budgeted-model.ts';
+import { modelOf } from '../../src/deployment/survival/build-model.ts';
+import {
+  currentState,
+  membershipNow,
+  remainingSystem,
+  restartOf,
+} from '../../src/deployment/survival/current-state.ts';
+import { describeStructure } from '../../src/deployment/survival/describe-structure.ts';
+import { withRolesApplied } from '../../src/deployment/survival/nodes.ts';
+import { checksOf } from '../../src/deployment/survival/properties.ts';
+import { findRemedies } from '../../src/deployment/survival/remedy.ts';
+import type { SurvivalRequest } from '../../src/deployment/survival/request.ts';
+import { keepsWrites } from '../../src/deployment/survival/write-loss.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
 import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { type Budget, type Progress, stepBudget, subBudget } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { attempt } from '../../src/kernel/failure.ts';
-import { applyInputRules, type InputRule } from '../../src/kernel/input-rules.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import type { Draw } from '../../src/runtime/registry/define-tool.ts';
-import { listSettings } from '../audit-cluster/wording.ts';
-import { decidingDefaults } from './alternatives.ts';
 import { isCustomized } from './brief-report.ts';
-import { withBudget } from './budgeted-model.ts';
-import { modelOf } from './build-model.ts';
-import { currentState, membershipNow, remainingSystem, restartOf } from './current-state.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
 import { asksForLoad, describeStrategy, isStrategyOptional, strategyOf } from './describe-strategy.ts';
-import { describeStructure } from './describe-structure.ts';
 import type { QuorumFindings } from './findings.ts';
 import { describeIgnoredInput } from './ignored.ts';
-import { withRolesApplied } from './node-roles.ts';
-import { quorumDiagram } from './picture/cluster-diagram.ts';
-import { drawCluster } from './picture/draw-cluster.ts';
-import { checksOf } from './properties.ts';
 import { gatherQuorumEvidence } from './quorum-evidence.ts';
-import { findRemedies } from './remedy.ts';
-import { unavailableReport, unmodeledReport, unmodeledSettingsReport } from './reports-without-quorums.ts';
-import { topicsOf } from './requirements.ts';
+import { unavailableReport } from './reports-without-quorums.ts';
 import type { AnyQuorumReport, QuorumRequest } from './schema.ts';
 import { modelOfSearch } from './searched-model.ts';
-import { namesOf, unmodeledSettings } from './unmodeled-settings.ts';
 import { verdictOf } from './verdict.ts';
 import { premisesOf } from './voter-removal.ts';
-import { keepsWrites } from './write-loss.ts';
 
 interface AnalysisOptions {
   readonly isUndecided?: boolean | undefined;
   readonly isBrief?: boolean | undefined;
-  /** The input rules that a remedy must pass. Without them, no remedy is sought. */
-  readonly rules?: readonly InputRule<QuorumRequest>[];
 }
 
 type QuorumResult = WithVerdict<Omit<AnyQuorumReport, 'reproduce'>> & { readonly draw?: Draw };
@@ -54,23 +56,14 @@ export function handleAnalyzeQuorum(
   progress: Progress,
   options: AnalysisOptions = {},
 ): QuorumResult {
-  const unmodeled = unmodeledReport(request) ?? unmodeledSettingsReport(request);
-  const analyze = (): QuorumResult => unavailableReport(request) ?? analyzeModel(request, budget, progress, options);
-  if (unmodeled === undefined) return analyze();
-  // A setting such as fsync=off only weakens durability, so it cannot remove a violation.
-  const { decisive } = unmodeledSettings(request, topicsOf(request));
-  if (decisive.length === 0 || decisive.some(({ topic }) => topic !== 'durability')) return unmodeled;
-  const result = analyze();
-  const what = `The model lacks ${listSettings(namesOf(decisive))}`;
-  const ignored = [{ what, harmlessBecause: 'weaker durability cannot remove a violation' }];
-  return result.verdict === 'violated' ? addToAnswer(result, { ignored }) : unmodeled;
+  return unavailableReport(request) ?? analyzeModel(request, budget, progress, options);
 }
 
 function analyzeModel(
   request: QuorumRequest,
   budget: Budget,
   progress: Progress,
-  { isUndecided = false, isBrief = false, rules }: AnalysisOptions,
+  { isUndecided = false, isBrief = false }: AnalysisOptions,
 ): QuorumResult {
   const searched = request.search
     ? modelOfSearch(withRolesApplied(request), budget, searchProgress(progress))
@@ -92,6 +85,10 @@ function analyzeModel(
   const remaining = followsOutage ? remainingSystem(system, request) : undefined;
   const strategy = searched?.strategy ?? strategyOf(remaining ?? system, request, strategyBudget);
   progress(90, 100, 'availability');
+  const deciding = isUndecided ? settingsDecidingSurvival(request, budget) : undefined;
+  const decidingSettings = Object.keys(settingsOfChoices(deciding?.passing.choices ?? []));
+  const holds = (changed: SurvivalRequest): boolean =>
+    !isUndecided && meetsRequest(Object.assign({}, request, changed), budget);
   const findings: QuorumFindings = {
     model: { ...model, membership: membershipNow(model, request, now) },
     structure,
@@ -102,24 +99,18 @@ function analyzeModel(
     search: searched?.search,
     now,
     keepsWrites: request.no_write_loss ? keepsWrites(request, model, structure) : undefined,
-    defaults: decidingDefaults(model, request),
-    remedies: rules
-      ? findRemedies(request, { model, structure, now }, (changed) => !isUndecided && holds(changed, rules, budget))
-      : {},
+    decidingSettings,
+    defaults: decidingDefaults(model, request, decidingSettings),
+    remedies: findRemedies(request, { model, structure, now }, holds),
   };
   return addToAnswer(assemble(request, findings), ...describeIgnoredInput(request, model));
 }
 
-/** Analyzes a remedy as the tool would, apart from the figures that no verdict depends on. */
-function holds(changed: QuorumRequest, rules: readonly InputRule<QuorumRequest>[], budget: Budget): boolean {
-  const result = attempt(() => {
-    const request = { ...changed, node_availability: undefined, list_limit: 1 };
-    const { input, undecided } = applyInputRules<QuorumRequest>(request, rules, budget);
-    return (
-      undecided.length === 0 && handleAnalyzeQuorum(input, budget, () => {}, { isBrief: true }).verdict === 'holds'
-    );
-  });
-  return result.ok && result.value;
+/** A remedy must also leave a strategy within the limits. */
+function meetsRequest(request: QuorumRequest, budget: Budget): boolean {
+  if (survivalVerdict(request, budget) !== 'holds') return false;
+  const { oneGroup, system } = modelOf(request);
+  return isStrategyOptional(request) || strategyOf(oneGroup ?? system, request, budget).feasible === true;
 }
 
 /** Maps search progress to the first 60%, because the search is the longest phase. */
@@ -139,7 +130,10 @@ function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResul
     ...structure,
     ...defined({ now, restart: restartOf(model, request), membership, search, durability }),
     ...defined({ availability: availability && describeAvailability(availability) }),
-    ...defined({ premises: premisesOf(request, findings) }),
+    ...defined({
+      premises: premisesOf(request, findings),
+      deployment: deploymentReport(request, model.system.nodes.length),
+    }),
     evidence: gatherQuorumEvidence(findings),
     references: [...new Set(model.references)].map((id) => reference(id)),
     draw: drawCluster(() => quorumDiagram(request, findings)),

@@ -1,19 +1,16 @@
 /** Reports the arguments of `analyze_quorum` that have no effect on the resulting quorum system. */
 
-import { resolveProduct } from '../../src/catalog/products/catalog.ts';
-import { isModeled, translateSettings } from '../../src/catalog/products/settings.ts';
-import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import { isModeled } from '../../src/catalog/products/settings.ts';
+import { describeIgnoredSettings } from '../../src/deployment/ignored-settings.ts';
+import { modelOf } from '../../src/deployment/survival/build-model.ts';
+import type { QuorumModel } from '../../src/deployment/survival/quorum-model.ts';
+import { quorumOutcomeOf } from '../../src/deployment/survival/verdict.ts';
 import type { ConstructionName } from '../../src/engines/quorum/constructions/constructions.ts';
 import { nodesOf } from '../../src/engines/quorum/expressions/expression.ts';
 import type { QuorumSystem } from '../../src/engines/quorum/quorum-system.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
-import { ignoredWhen, itemPaths, unusedArguments } from '../../src/kernel/ignored-arguments.ts';
-import { modelOf } from './build-model.ts';
-import { statesOf } from './current-state.ts';
-import { describeIgnoredSettings } from './ignored-settings.ts';
-import type { QuorumModel } from './quorum-model.ts';
+import { type IgnoredArgument, ignoredWhen, itemPaths, unusedArguments } from '../../src/kernel/ignored-arguments.ts';
 import type { QuorumRequest } from './schema.ts';
 
 const WITHOUT_SHAPE: ReadonlySet<ConstructionName | undefined> = new Set<ConstructionName>([
@@ -33,8 +30,7 @@ export function describeIgnoredInput(request: QuorumRequest, model: QuorumModel)
     ),
     ...ignoredWhen(WITHOUT_SHAPE.has(request.construction), ['shape'], `${request.construction} takes no shape`),
     ...ignoredWhen(
-      request.system !== undefined &&
-        (isChange || !isModeled(resolveProduct(request.system, 'replication'), 'replication_factor')),
+      request.product !== undefined && (isChange || !isModeled(request.product, 'replication_factor')),
       ['replication_factor'],
       'every member with data has a full copy',
     ),
@@ -44,27 +40,14 @@ export function describeIgnoredInput(request: QuorumRequest, model: QuorumModel)
   // The rules cap the values of an invalid configuration, which can hide the effect of another setting.
   const isInvalid = model.product?.rules.requires?.some(({ isMet }) => !isMet) === true;
   if (isChange || isInvalid) return [{ ignored }];
-  return [{ ignored }, describeIgnoredSettings(request, quorumOutcomeOf(request), 'the quorums')];
+  return [{ ignored }, describeIgnoredSettings(request.product, quorumOutcomeOf(request), 'the quorums')];
 }
 
 /** A membership change depends only on the flag that enables it. */
-function settingsIgnoredByChange({ system, settings = {}, membership_change: change }: QuorumRequest): string[] {
-  const product = system === undefined || change === undefined ? undefined : resolveProduct(system, 'replication');
+function settingsIgnoredByChange({ product }: QuorumRequest): string[] {
   const flag = product?.reconfiguration?.enabledBy;
-  if (product === undefined || flag === undefined) return ['settings'];
-  return Object.entries(settings).flatMap(([name, value]) =>
-    flag in translateSettings(product, { [name]: value }) ? [] : `settings.${name}`,
-  );
-}
-
-/** Returns everything in the model of the request that depends on its settings. */
-export function quorumOutcomeOf(request: QuorumRequest): (settings: SettingValues) => unknown {
-  return (settings) => {
-    const { product, ...rest } = modelOf({ ...request, settings });
-    const { groups, guaranteedCopies, requires } = product?.rules ?? {};
-    const { outageNote, extent } = product?.rulesWith(statesOf(rest.system, request)) ?? {};
-    return [rest, groups, guaranteedCopies, requires?.map(({ isMet }) => isMet), outageNote, extent];
-  };
+  const given = Object.entries(product?.stated ?? {}).filter(([name, { spelling }]) => spelling && name !== flag);
+  return [...new Set(given.map(([, { spelling }]) => `settings.${spelling}`))];
 }
 
 function ignoredNodeFields(request: QuorumRequest, model: QuorumModel): IgnoredArgument[] {
@@ -113,14 +96,14 @@ function ignoredNodeFields(request: QuorumRequest, model: QuorumModel): IgnoredA
     ...ignoredWhen(
       areVotesIgnored(request, model),
       itemPaths('nodes', nodes, ({ votes = 1 }) => votes !== 1, '.votes'),
-      `the quorums of ${request.system} are the same with one vote each`,
+      `the quorums of ${request.product?.name} are the same with one vote each`,
     ),
   ];
 }
 
 function areVotesIgnored(request: QuorumRequest, { system }: QuorumModel): boolean {
   const { nodes = [] } = request;
-  if (request.system === undefined || nodes.every(({ votes = 1 }) => votes === 1)) return false;
+  if (request.product === undefined || nodes.every(({ votes = 1 }) => votes === 1)) return false;
   const plain = attempt(() => modelOf({ ...request, nodes: nodes.map((node) => ({ ...node, votes: 1 })) }).system);
   const quorumsOf = ({ reads, writes }: QuorumSystem): string => JSON.stringify([reads, writes]);
   return plain.ok && quorumsOf(plain.value) === quorumsOf(system);

@@ -3,25 +3,23 @@
  * `primary`. Each name must denote one node, different from the others, and all its readings must give the same answer.
  */
 
-import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { findRole } from '../../src/catalog/products/roles.ts';
-import { readProductSettings, splitSettings } from '../../src/catalog/products/settings.ts';
+import { DEFAULT_NODE_COUNT, numberedNodes } from '../../src/deployment/members.ts';
+import { decidingDefaults, outcomeOf } from '../../src/deployment/survival/alternatives.ts';
+import { modelOf } from '../../src/deployment/survival/build-model.ts';
+import { currentState } from '../../src/deployment/survival/current-state.ts';
+import { survivesKind } from '../../src/deployment/survival/further-losses.ts';
+import type { QuorumModel } from '../../src/deployment/survival/quorum-model.ts';
+import { domainNames } from '../../src/deployment/survival/requirements.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
+import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { SYSTEM_NODES_MAX } from '../../src/kernel/limits.ts';
-import { decidingDefaults, outcomeOf } from './alternatives.ts';
 import { failOnReadings, failOnSeveralNodes, renamed } from './ambiguous-names.ts';
-import { modelOf } from './build-model.ts';
-import { currentState } from './current-state.ts';
-import { survivesKind } from './further-losses.ts';
 import { type NodeName, readNodeName, shardsOf, splitName } from './name-readings.ts';
 import { type Assignment, assignments, nodeClasses, numberings } from './node-assignments.ts';
-import { DEFAULT_NODE_COUNT } from './product-model.ts';
-import type { QuorumModel } from './quorum-model.ts';
-import { domainNames } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 
 type Adjusted = Adjustment<QuorumRequest> | undefined;
@@ -32,51 +30,39 @@ const READINGS_MAX = 256;
 const ASSIGNMENTS_MAX = 20_000;
 const STEPS_PER_READING = 100_000;
 
+export const NAME_RULES = [listSeparateService, resolveInformalNames];
+
 export function resolveInformalNames(request: QuorumRequest): Adjusted {
   return resolveNames(request, {});
 }
 
-/** A Sentinel that is down on its own is not one of the counted servers, so every process becomes a node. */
-export function listSentinels(request: QuorumRequest): Adjusted {
-  const { system = '', settings = {}, down = [], node_count: count = DEFAULT_NODE_COUNT } = request;
-  const product = findProduct(system, 'replication');
-  const named = [...new Set(down.filter((name) => splitName(name)?.label === 'sentinel'))];
-  if (product?.id !== 'redis-sentinel' || named.length === 0 || !isCounted(request)) return undefined;
-  const total = Number(readProductSettings(product, splitSettings(product, settings).modeled).sentinels) || count;
-  if (total < 2 || count + total > SYSTEM_NODES_MAX) return undefined;
-  const pool = Array.from({ length: total }, (_, at) => `sentinel${at + 1}`);
-  const sentinels = named.map((name) => ({ name, pool, ...splitName(name) }));
-  const [numbering = []] = numberings(sentinels);
-  const [first] = assignments(sentinels, numbering, [], new Map());
+/** A process such as a Sentinel that is down on its own is not one of the counted servers, so each becomes a node. */
+function listSeparateService(request: QuorumRequest): Adjusted {
+  const { product, down = [], node_count: count = DEFAULT_NODE_COUNT } = request;
+  const service = product?.separateService;
+  const named = [...new Set(down.filter((name) => splitName(name)?.label === service?.role))];
+  if (product === undefined || service === undefined || named.length === 0 || !isCounted(request)) return undefined;
+  const { role, servers } = service;
+  const total = service.count(product.values, count);
+  if (count + total > SYSTEM_NODES_MAX) return undefined;
+  const pool = Array.from({ length: total }, (_, at) => `${role}${at + 1}`);
+  const processes = named.map((name) => ({ name, pool, ...splitName(name) }));
+  const [numbering = []] = numberings(processes);
+  const [first] = assignments(processes, numbering, [], new Map());
   if (first === undefined || hasDuplicates(first)) return undefined;
   const nodes = [
-    ...Array.from({ length: count }, (_, at) => ({ id: `n${at + 1}`, role: at === 0 ? 'master' : 'replica' })),
-    ...pool.map((id) => ({ id: named[first.indexOf(id)] ?? unusedId(id, named), role: 'sentinel' })),
+    ...numberedNodes(count).map((node, at) => ({ ...node, role: servers[at === 0 ? 0 : 1] })),
+    ...pool.map((id) => ({ id: named[first.indexOf(id)] ?? unusedId(id, named), role })),
   ];
   const layout = { nodes, node_count: undefined };
   const resolved = resolveNames(request, layout);
-  const note = `Assumed: ${plural(count, 'Redis server')} (n1 is the master) and ${total} Sentinels, which fail separately.`;
-  return { change: { ...resolved?.change, ...layout }, conditions: [note, ...present(resolved?.conditions)] };
+  const conditions = [`Assumed: ${service.describe(count, total)}.`, ...present(resolved?.conditions)];
+  return { change: { ...resolved?.change, ...layout }, conditions };
 }
 
 /** A caller who counts from 0 uses `sentinel1` for the second Sentinel. */
 function unusedId(id: string, taken: readonly string[]): string {
   return taken.includes(id) ? `other-${id}` : id;
-}
-
-/** The monitor of pg_auto_failover is not one of the counted PostgreSQL nodes. */
-export function listMonitor(request: QuorumRequest): Adjusted {
-  const { system = '', down = [], node_count: count = DEFAULT_NODE_COUNT } = request;
-  const isListable = isCounted(request) && count < SYSTEM_NODES_MAX && down.includes('monitor');
-  if (!isListable || findProduct(system, 'replication')?.id !== 'pg-auto-failover') return undefined;
-  const servers = Array.from({ length: count }, (_, at) => ({
-    id: `n${at + 1}`,
-    role: at === 0 ? 'primary' : 'secondary',
-  }));
-  return {
-    change: { nodes: [...servers, { id: 'monitor', role: 'monitor' }], node_count: undefined },
-    conditions: [`Assumed: ${plural(count, 'PostgreSQL node')} (n1 is the primary) and a separate monitor.`],
-  };
 }
 
 function isCounted({ nodes, sites, reads, writes, construction, membership_change: change }: QuorumRequest): boolean {
@@ -132,8 +118,8 @@ function generatedNode(name: string, given: readonly string[], request: QuorumRe
   return node === undefined || isRepeated ? failOnSeveralNodes(name, request, model) : node;
 }
 
-function isRole(name: string, { system = '' }: QuorumRequest): boolean {
-  return findRole(name, findProduct(system, 'replication') ?? {}) !== undefined;
+function isRole(name: string, { product }: QuorumRequest): boolean {
+  return findRole(name, product ?? {}) !== undefined;
 }
 
 /** Matches an id or a role, in any case. A role that several nodes have may mean any number of them. */
@@ -149,7 +135,7 @@ function listedNode(name: string, request: QuorumRequest): NodeName | undefined 
 /** A name that gives a role makes the first counted node the leader. Shards have their roles already. */
 function rolesFor(read: readonly NodeName[], request: QuorumRequest, model: QuorumModel): Partial<QuorumRequest> {
   const hasRoles = read.some(({ isLeader }) => isLeader !== undefined);
-  if (!hasRoles || request.system === undefined || shardsOf(model).length > 0) return {};
+  if (!hasRoles || request.product === undefined || shardsOf(model).length > 0) return {};
   return { nodes: model.system.nodes.map(({ id }, index) => ({ id, role: index === 0 ? 'leader' : 'follower' })) };
 }
 

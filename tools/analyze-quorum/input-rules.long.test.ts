@@ -27,7 +27,7 @@ test.each<[object, string, RegExp]>([
   [{ system: 'patroni', node_count: 2, down: ['n1'] }, 'unknown', /where the DCS/],
   [{ system: 'patroni', node_count: 2, no_write_loss: true }, 'violated', /same if it runs on these two nodes/],
   [{ ...ARBITER, failure_tolerance: 1 }, 'holds', /Assumed: 5 members/],
-  [{ ...ARBITER, failure_tolerance: 2 }, 'unknown', /whether node_count includes the arbiter/],
+  [{ ...ARBITER, failure_tolerance: 2 }, 'unknown', /whether the number of nodes includes the arbiter/],
   [{ ...ZONES, zones: [{ id: 'a' }, { id: 'b' }] }, 'unknown', /which zones have more nodes/],
   [{ ...ZONES, zones: [{ id: 'a' }, { id: 'b' }, { id: 'c' }] }, 'holds', /in turn/],
   [{ ...CASSANDRA, sites: { dc1: 2, dc2: 2 } }, 'unknown', /sites=racks or settings.sites=datacenters/],

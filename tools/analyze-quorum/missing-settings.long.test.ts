@@ -80,7 +80,7 @@ test.each<[string, number | undefined, object | undefined, string, string]>([
   ['nomad', 5, { bootstrap_expect: 3 }, 'holds', 'not used'],
   ['etcd', undefined, { replicas: 1 }, 'unknown', 'replicas is 1'],
   ['etcd', 3, { replicaCount: 3 }, 'holds', 'not used'],
-  ['mongodb', 3, { w: 'majority', spec: { arbiters: 1 } }, 'unknown', 'spec.arbiters'],
+  ['mongodb', 3, { w: 'majority', spec: { arbiters: 1 } }, 'violated', 'n3 the arbiter'],
   ['elasticsearch', 3, { image: 'elasticsearch:6.8.23' }, 'unknown', 'settings.image'],
   ['elasticsearch', 3, { image: 'elasticsearch:8.15.0' }, 'holds', 'not used'],
 ])('surviving a failure of %s on %s nodes with %j is %s', async (system, count, settings, verdict, text) => {

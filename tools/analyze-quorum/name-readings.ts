@@ -4,8 +4,8 @@
  */
 import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { findRole } from '../../src/catalog/products/roles.ts';
+import type { QuorumModel } from '../../src/deployment/survival/quorum-model.ts';
 import { isMisspelling } from '../../src/kernel/closest-name.ts';
-import type { QuorumModel } from './quorum-model.ts';
 import type { QuorumRequest } from './schema.ts';
 
 /** A name that denotes one node of a pool. */
@@ -33,9 +33,6 @@ const CONJUNCTION = /^(?:and|or|to|of)$/;
 const COUNT_OR_GROUP =
   /^(?:first|last|top|one|two|three|four|five|x|dc|az|zone|site|region|rack|datacenter|cluster|us|eu|ap|sa|ca|europe|asia|central|(?:north|south)?(?:east|west)?|shard|partition|group)$/;
 const MACHINE = /^(?:host|machine|instance|vm|pod|db|broker)$/;
-const COORDINATORS = ['zookeeper', 'etcd', 'clickhouse-keeper', 'pd'];
-/** Products without an election, in which `s1` is a standby and not the first server. */
-const FIXED_LEADER = ['postgresql', 'mysql', 'repmgr', 'pg-auto-failover'];
 
 /** Returns undefined unless the name denotes a single node. `names` are all the names in `down` and `behind`. */
 export function readNodeName(
@@ -87,14 +84,12 @@ export function shardsOf({ product }: QuorumModel): (readonly number[])[] {
   return masters.length === 0 ? [] : shards.map(({ conditions }) => conditions[0]?.nodes ?? []);
 }
 
-function standbyNames({ settings }: QuorumRequest): string[] {
-  const [, names = ''] = /\(?([^()]*)\)?\s*$/.exec(String(settings?.synchronous_standby_names ?? '')) ?? [];
-  return names.match(/[^\s,'"*]+/g) ?? [];
+function standbyNames({ product }: QuorumRequest): string[] {
+  return String(product?.values.standby_names ?? '').match(/[^\s,*]+/g) ?? [];
 }
 
 /** False for several nodes, and for a node that the request does not count, such as `controller`, `learner` or `zk`. */
-function isOneNode(name: string, { system = '' }: QuorumRequest, count: number): boolean {
-  const product = findProduct(system, 'replication');
+function isOneNode(name: string, { product }: QuorumRequest, count: number): boolean {
   const isNoun = (word: string): boolean => MACHINE.test(word) || findRole(word, product ?? {}) !== undefined;
   const words = name.toLowerCase().match(/[a-z]+/g) ?? [];
   const { label = '', number } = splitName(name) ?? {};
@@ -117,8 +112,7 @@ function isOneNode(name: string, { system = '' }: QuorumRequest, count: number):
     return (
       label !== '' && label.split(' ').every((word) => isNoun(word) || findProduct(word, 'replication') !== undefined)
     );
-  const named = findProduct(label, 'replication')?.id ?? '';
-  return product === undefined || COORDINATORS.includes(product.id) || !COORDINATORS.includes(named);
+  return product === undefined || product.isCoordinator === true || !findProduct(label, 'replication')?.isCoordinator;
 }
 
 /** `kafka-1-0` is a pod, because a range ascends, and `db1-27017` a port, because a range spans at most all nodes. */
@@ -144,8 +138,7 @@ function readRole(
   const { label = '', number } = splitName(name) ?? {};
   const ids = model.system.nodes.map(({ id }) => id);
   const shards = shardsOf(model);
-  const hasFixedRoles =
-    shards.length > 0 || FIXED_LEADER.includes(findProduct(request.system ?? '', 'replication')?.id ?? '');
+  const hasFixedRoles = shards.length > 0 || request.product?.hasFixedLeader === true;
   const isLeader = leadsAs(label) ?? (hasFixedRoles && /^[mprs]$/.test(label) ? /[mp]/.test(label) : undefined);
   if (isLeader === undefined) return undefined;
   // Without a follower, names such as master1 and master2 denote peers, as in a Kubernetes control plane.

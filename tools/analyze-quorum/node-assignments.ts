@@ -1,6 +1,7 @@
 /** Assigns different nodes to informal names, in every way that can give another answer. */
+
+import type { QuorumModel } from '../../src/deployment/survival/quorum-model.ts';
 import type { NodeName } from './name-readings.ts';
-import type { QuorumModel } from './quorum-model.ts';
 
 /** The ids of the names, in their order. */
 export type Assignment = readonly string[];

@@ -27,7 +27,7 @@ test.each<[string, number, object, string, string]>([
   ['kafka 3.6', 3, CAPPED, 'violated', 'even with every node up'],
   ['kafka 4.0 with zookeeper', 3, { 'replication.factor': 3 }, 'unknown', 'cannot use zookeeper'],
   ['opensearch 2', 3, { minimum_master_nodes: 1 }, 'holds', 'had no effect'],
-  ['patroni 3.3', 3, { synchronous_mode: 'quorum' }, 'holds', 'Patroni 4.0 introduced it'],
+  ['patroni 3.3', 3, { synchronous_mode: 'quorum' }, 'holds', 'Patroni 4.0 introduced that value'],
   ['tempo 3.0', 3, {}, 'unknown', 'not modeled'],
   ['tempo 2.8', 3, {}, 'holds', 'survives 1 failure'],
   ['tempo', 3, { version: '3.0' }, 'unknown', 'not modeled'],

@@ -52,6 +52,8 @@ function randomCall(product: ProductFacet<'replication'>, prng: Prng): Call {
   }));
   const sites = Object.fromEntries(zones.map((zone) => [zone, nodes.filter((node) => node.zone === zone).length]));
   const settings = product.settings.flatMap((setting): [string, SettingValue][] => {
+    // The nodes have their own roles.
+    if (product.layoutSettings?.includes(setting.name)) return [];
     if (setting.kind === 'text' || !oneIn(3)) return [];
     const { kind, name } = setting;
     return [[name, kind === 'choice' ? pick(setting.options) : kind === 'boolean' ? oneIn(2) : pick([1, 2, 3])]];

@@ -1,10 +1,24 @@
 /** Input and output schemas of `analyze_quorum`. */
 
 import * as z from 'zod';
+import type { Deployment } from '../../src/deployment/deployment.ts';
 import { DOMAIN_KINDS } from '../../src/engines/audit/impact.ts';
 import { CONSTRUCTIONS } from '../../src/engines/quorum/constructions/constructions.ts';
 import { LISTED_QUORUMS_DEFAULT } from '../../src/kernel/argument-defaults.ts';
 import { SYSTEM_NODES_MAX as NODES_MAX } from '../../src/kernel/limits.ts';
+import {
+  amount,
+  currentStateSchema,
+  intersectionsSchema,
+  membershipSchema,
+  nodeId,
+  nodeSchema,
+  quorumsSchema,
+  resilienceSchema,
+  restartSchema,
+  sets,
+  zoneSchema,
+} from '../../src/runtime/schemas/cluster.ts';
 import { CLUSTER_PICTURES, clusterPictureFields } from '../../src/runtime/schemas/cluster-picture-fields.ts';
 import {
   adviceFields,
@@ -15,52 +29,18 @@ import {
   trailingFields,
   verdictSchema,
 } from '../../src/runtime/schemas/common-fields.ts';
-import { downField, sitesField, systemField, systemSettingsField } from '../../src/runtime/schemas/system.ts';
+import {
+  deploymentField,
+  downField,
+  sitesField,
+  systemField,
+  systemSettingsField,
+} from '../../src/runtime/schemas/system.ts';
 import { listedAs, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
-import { restartSchema } from '../audit-cluster/restart.ts';
 
 export const EXPRESSION_LENGTH_MAX = 100_000;
-const ID_LENGTH_MAX = 64;
-const AMOUNT_MAX = 1e15;
-
-const nodeId = z.string().min(1).max(ID_LENGTH_MAX);
-const amount = z.number().positive().max(AMOUNT_MAX);
 const probability = z.number().min(0).max(1);
 const expression = z.string().min(1).max(EXPRESSION_LENGTH_MAX);
-
-const nodeSchema = z.strictObject({
-  id: nodeId.describe('Name of the node, e.g. "a".'),
-  votes: z.int().min(0).max(1_000).optional().describe('Votes, 0 to 1000, default 1; 0 is a learner, e.g. 2.'),
-  capacity: amount.optional().describe('Operations per second, for reads and writes, default 1, e.g. 1000.'),
-  read_capacity: amount.optional().describe('Reads per second, e.g. 4000.'),
-  write_capacity: amount.optional().describe('Writes per second, e.g. 2000.'),
-  latency_ms: z.number().min(0).max(1e9).optional().describe('Response time, milliseconds, e.g. 12.5.'),
-  zone: nodeId.optional().describe('Failure domain of the node: rack, zone or site, e.g. "eu-1a".'),
-  availability: probability.optional().describe('Probability that the node itself is up, e.g. 0.999.'),
-  role: nodeId
-    .optional()
-    .describe('Role as the product spells it, e.g. "arbiter", "learner", "sync_standby", "controller".'),
-  replica_of: nodeId.optional().describe('Redis Cluster: the master of this replica, e.g. "m1".'),
-  region: terse(nodeId.optional().describe('The region that contains the zone.')),
-  host: unlisted(nodeId.optional().describe('Alias for zone, if zone and rack are absent.')),
-  rack: unlisted(nodeId.optional().describe('Alias for zone.')),
-  arbiterOnly: unlisted(z.boolean().optional().describe('Alias for witness.')),
-  priority: unlisted(z.number().min(0).max(1_000).optional().describe('Alias for role "hidden", if 0.')),
-  hidden: unlisted(z.boolean().optional().describe('Alias for role "hidden".')),
-  nofailover: unlisted(z.boolean().optional().describe('Alias for role "nofailover".')),
-  learner: unlisted(z.boolean().optional().describe('Alias for role "learner".')),
-  isLearner: unlisted(z.boolean().optional().describe('Alias for role "learner".')),
-  voter: unlisted(z.boolean().optional().describe('Alias for role "learner", if false.')),
-  weight: unlisted(z.int().min(0).max(1_000).optional().describe('Alias for votes.')),
-  slots: unlisted(z.int().min(0).max(16_384).optional().describe('Alias for role "master_without_slots", if 0.')),
-  witness: z.boolean().optional().describe('True for an arbiter that votes but holds no data.'),
-});
-
-const zoneSchema = z.strictObject({
-  id: nodeId.describe('Name of the failure domain, e.g. "eu-1a".'),
-  availability: probability.optional().describe('Probability that the domain itself is up, default 1, e.g. 0.9995.'),
-  within: nodeId.optional().describe('The domain that contains this one, e.g. "eu-1".'),
-});
 
 const workloadSchema = z.strictObject({
   read_fraction: probability.describe('Fraction of operations that are reads, e.g. 0.75.'),
@@ -195,31 +175,6 @@ export const quorumRequestSchema = z.strictObject({
   response_format: responseFormatField,
 });
 
-const sets = z.array(z.string());
-
-const quorumsSchema = z.object({
-  expression: z.string().describe('The quorums as an expression.'),
-  count: z.number().min(0).optional().describe('Number of minimal quorums; absent if there are too many to count.'),
-  count_exact: z.string().optional().describe('The count as a decimal string, if it exceeds 2^53.'),
-  smallest: z.int().min(0).max(NODES_MAX).describe('Nodes in the smallest quorum.'),
-  minimal: z.array(sets).describe('Minimal quorums, smallest first.'),
-  complete: z.boolean().describe('Whether all minimal quorums are listed.'),
-});
-
-const intersectionSchema = z.object({
-  holds: z.boolean().optional().describe('Whether every pair has the required overlap; absent if undecided.'),
-  required: z.int().min(0).max(NODES_MAX).describe('Nodes that two quorums must share.'),
-  smallest: z.int().min(0).max(NODES_MAX).optional().describe('Minimum overlap of any two quorums, in nodes.'),
-  counterexample: z
-    .object({
-      left: sets.describe('A quorum.'),
-      right: sets.describe('Another quorum.'),
-      common: sets.describe('Nodes in both quorums.'),
-    })
-    .optional()
-    .describe('Two quorums that share too few nodes.'),
-});
-
 const weighted = z.array(
   z.object({
     quorum: sets.describe('Nodes to contact.'),
@@ -278,57 +233,6 @@ const durabilitySchema = z.object({
   nines: z.number().describe('Durability per year as a number of nines, -log10 of the loss probability.'),
 });
 
-const resilienceSchema = z.object({
-  read: z.int().min(0).max(NODES_MAX).optional().describe('Node failures that always leave a read quorum.'),
-  write: z.int().min(0).max(NODES_MAX).optional().describe('Node failures that always leave a write quorum.'),
-  overall: z.int().min(0).max(NODES_MAX).optional().describe('The lower of read and write; absent if undecided.'),
-  fatal: sets.describe('A smallest set of nodes whose loss stops reads or writes.'),
-  zones: z.int().min(0).max(NODES_MAX).optional().describe('Number of zone failures tolerated.'),
-  fatal_zones: sets.optional().describe('A smallest set of zones whose loss stops reads or writes.'),
-  outer_zones: z
-    .int()
-    .min(0)
-    .max(NODES_MAX)
-    .optional()
-    .describe('For nested zones: number of failures of outermost zones, such as regions, tolerated.'),
-  fatal_outer_zones: sets.optional().describe('A smallest set of outermost zones whose loss stops reads or writes.'),
-});
-
-const membershipSchema = z.object({
-  one_step_is_safe: z
-    .boolean()
-    .describe(
-      'Whether every old majority intersects every new one; with system, whether it allows one step. False if the outage blocks the change.',
-    ),
-  disjoint_majorities: z
-    .object({
-      old: sets.describe('A majority of the old members.'),
-      new: sets.describe('A majority of the new members.'),
-    })
-    .optional()
-    .describe('Two disjoint majorities.'),
-  joint_quorum: z.string().describe('Quorum to use during the change.'),
-  rule: z.string().describe('The rule that makes the change safe.'),
-});
-
-const currentStateSchema = z.object({
-  down: sets.describe('Nodes that are down, and new members that have not caught up.'),
-  behind: sets.optional().describe('Nodes that are up but behind.'),
-  reads: z.boolean().describe('Whether reads succeed, for every placement of replicas that is possible.'),
-  writes: z.boolean().describe('Whether writes succeed, for every placement of replicas that is possible.'),
-  up_to_date_copy: z.boolean().optional().describe('False if some data can be without an up-to-date copy online.'),
-  may_lose_writes: z
-    .boolean()
-    .optional()
-    .describe('True if the latest acknowledged writes may be only on nodes that are down. Absence proves nothing.'),
-  further_failures: z
-    .int()
-    .min(0)
-    .max(NODES_MAX)
-    .optional()
-    .describe('Additional node failures tolerated before reads or writes stop; absent if undecided.'),
-});
-
 export const quorumReportSchema = z.object({
   summary: summaryField,
   verdict: verdictSchema.describe(
@@ -370,12 +274,7 @@ export const quorumReportSchema = z.object({
     .describe('For a product with up to 100 nodes: a rolling restart that stops nothing.'),
   read_quorums: quorumsSchema.optional().describe('Read quorums.'),
   write_quorums: quorumsSchema.optional().describe('Write quorums.'),
-  intersection: z
-    .object({
-      read_write: intersectionSchema.describe('Reads see the latest write.'),
-      write_write: intersectionSchema.describe('Two writes are ordered; needed for versioned registers and leaders.'),
-      byzantine: intersectionSchema.describe('The overlap contains enough correct nodes under Byzantine faults.'),
-    })
+  intersection: intersectionsSchema
     .optional()
     .describe('Quorum intersection, with a counterexample for each violation.'),
   resilience: resilienceSchema.optional().describe('Failures survived, starting with all nodes up.'),
@@ -392,26 +291,15 @@ export const quorumReportSchema = z.object({
     .describe('Search statistics.'),
   availability: availabilitySchema.optional().describe('Availability, when probabilities are given.'),
   durability: durabilitySchema.optional().describe('Durability, if requested.'),
+  deployment: deploymentField,
   ...clusterPictureFields,
   ...adviceFields,
   ...trailingFields,
 });
 
-/** Facts about the caller's own `settings`, recorded before the input rules add and remove entries. */
-interface SettingsOrigin {
-  /** True if the caller gave no settings, and so asks about a typical deployment. */
-  readonly isTypical?: boolean;
-  /** True if the name or a setting shows which defaults the release has. */
-  readonly isReleaseKnown?: boolean;
-  /** True if an input rule has dropped settings that the model does not read. */
-  readonly hasUnusedSettings?: true;
-  /** True if such a setting keeps the data from outlasting a restart. */
-  readonly isVolatile?: true;
-  /** The omitted settings for which an input rule has withheld the verdict. */
-  readonly decidingSettings?: readonly string[] | undefined;
-}
-
-export type QuorumRequest = z.output<typeof quorumRequestSchema> & SettingsOrigin;
+export type QuorumArguments = z.output<typeof quorumRequestSchema>;
+/** The arguments after their deployment has been read. */
+export type QuorumRequest = Omit<QuorumArguments, 'system' | 'settings' | keyof Deployment> & Deployment;
 /** It lacks the quorums of a product or a setting without a model. */
 export type AnyQuorumReport = z.input<typeof quorumReportSchema>;
 type Computed = 'quorum_size' | 'read_quorums' | 'write_quorums' | 'intersection' | 'resilience';

@@ -1,5 +1,7 @@
 /** Builds the model for a search request, where the quorum system is the best one found. */
 
+import { nodesOfRequest } from '../../src/deployment/survival/nodes.ts';
+import { MODEL_DEFAULTS, type QuorumModel } from '../../src/deployment/survival/quorum-model.ts';
 import { searchQuorumSystems } from '../../src/engines/quorum/search/search.ts';
 import type { StrategyResult } from '../../src/engines/quorum/strategies/strategy.ts';
 import type { Budget, Progress } from '../../src/kernel/budget.ts';
@@ -7,10 +9,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { rejectContradictions } from './contradictions.ts';
 import { goalOf, requireLatencies } from './describe-strategy.ts';
-import { nodesOfRequest } from './nodes.ts';
-import { MODEL_DEFAULTS, type QuorumModel } from './quorum-model.ts';
 import type { QuorumReport, QuorumRequest } from './schema.ts';
 
 export interface SearchedModel {
@@ -20,7 +19,6 @@ export interface SearchedModel {
 }
 
 export function modelOfSearch(request: QuorumRequest, budget: Budget, progress: Progress): SearchedModel {
-  rejectContradictions(request);
   const nodes = nodesOfRequest(request) ?? failOnMissingNodes();
   const goal = goalOf(request);
   requireLatencies(nodes, goal);

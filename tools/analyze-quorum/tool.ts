@@ -65,6 +65,6 @@ export const analyzeQuorum = defineTool({
   inputRules: QUORUM_INPUT_RULES,
   declinedFields: fieldsWithoutQuorums,
   run: (request, { budget, progress, isUndecided, isBrief }) =>
-    handleAnalyzeQuorum(request, budget, progress, { isUndecided, isBrief, rules: QUORUM_INPUT_RULES }),
+    handleAnalyzeQuorum(request, budget, progress, { isUndecided, isBrief }),
   brief: briefQuorumReport,
 });

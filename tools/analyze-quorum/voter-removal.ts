@@ -1,19 +1,18 @@
 /** Decides whether an answer depends on the failures being simultaneous, for a product that removes failed voters. */
-import { findProduct, replicationPremises } from '../../src/catalog/products/catalog.ts';
-import { translateSettings } from '../../src/catalog/products/settings.ts';
+import { replicationPremises } from '../../src/catalog/products/catalog.ts';
 import { majorityOf, voters } from '../../src/catalog/products/voting.ts';
+import type { OutageFindings } from '../../src/deployment/survival/further-losses.ts';
+import { requiredFailures } from '../../src/deployment/survival/requirements.ts';
 import { type Fact, withRelease } from '../../src/kernel/fact.ts';
-import type { OutageFindings } from './further-losses.ts';
-import { requiredFailures } from './requirements.ts';
 import type { QuorumRequest } from './schema.ts';
 
 /** Returns the product's fact if it might survive, one at a time, the failures that stop it in this answer. */
 export function voterRemovalOf(request: QuorumRequest, findings: OutageFindings): Fact | undefined {
-  const product = findProduct(request.system ?? '', 'replication');
+  const { product } = request;
   const members = findings.model.product?.members;
   if (product?.voterRemoval === undefined || members === undefined) return undefined;
   const { fact, votersMin, disabledBy = '' } = product.voterRemoval;
-  if (Number(translateSettings(product, request.settings ?? {})[disabledBy] ?? 0) !== 0) return undefined;
+  if (Number(product.stated[disabledBy]?.value ?? 0) !== 0) return undefined;
   const voting = voters(members);
   const down = voting.filter(({ name }) => findings.now?.down.includes(name)).length;
   // A product with an election apart from its data replicas removes only the voters.
@@ -26,7 +25,7 @@ export function voterRemovalOf(request: QuorumRequest, findings: OutageFindings)
 }
 
 export function premisesOf(request: QuorumRequest, findings: OutageFindings): Fact[] | undefined {
-  const premises = replicationPremises(request.system);
+  const premises = replicationPremises(request.product?.id);
   const removal = voterRemovalOf(request, findings);
   return removal === undefined ? premises : [...(premises ?? []), removal];
 }

@@ -1,9 +1,9 @@
 /** Phrases for the account of the input: the lists that may be partial, and the unread text that is harmless. */
 
+import { listNames } from '../../src/deployment/wording.ts';
 import type { IgnoredInput } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import type { Audit } from './audit.ts';
-import { listNames } from './wording.ts';
 
 /** ` (for the 3 listed nodes and the 6 listed partitions)`, or nothing if every list is proven complete. */
 export function scopeOf({ unproven, cluster }: Audit): string {

@@ -1,5 +1,6 @@
 /** Assembles the answer of `audit_cluster`: the result of the requirements, its remedy, and the premises of the input. */
 
+import { describeAbsent, describeVolatile, unusedSettings, withAdjacentRemedy } from '../../src/deployment/wording.ts';
 import { DOMAIN_KINDS, type DomainKind, isOutage } from '../../src/engines/audit/impact.ts';
 import { type Answer, present } from '../../src/kernel/answer.ts';
 import { capitalize, formatList, plural, toSentence } from '../../src/kernel/format.ts';
@@ -9,7 +10,6 @@ import type { Audit } from './audit.ts';
 import { type Check, describeDecisiveSettings } from './checks.ts';
 import { describeNow, describeRestartPlan, namesIn, predictionsOf } from './describe-cluster.ts';
 import type { AuditRequest } from './schema.ts';
-import { describeAbsent, describeVolatile, unusedSettings, withAdjacentRemedy } from './wording.ts';
 
 /** The first sentence, and what it covers, so that no fact repeats it. */
 interface Opening {

@@ -1,7 +1,17 @@
 /** Withholds each check that holds only with a value that a reader assumed for an omitted setting. */
 
+import {
+  type Choice,
+  changedSettings,
+  choicesOf,
+  type DecidingSettings,
+  decidingSettings,
+  describeChoices,
+  settingsOfChoices,
+} from '../../src/deployment/deciding-settings.ts';
 import { type DomainKind, type Impact, isOutage } from '../../src/engines/audit/impact.ts';
-import type { AssumedSetting, LikelyValue } from '../../src/engines/audit/status/status-format.ts';
+import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import { present } from '../../src/kernel/answer.ts';
 import { maskCredentials } from '../../src/kernel/credentials/mask.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatList } from '../../src/kernel/format.ts';
@@ -9,7 +19,6 @@ import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
 import type { Audit, Loss } from './audit.ts';
 import { type Check, checksOf } from './checks.ts';
 import type { AuditRequest } from './schema.ts';
-import { describeValue } from './wording.ts';
 
 export interface CheckedAudit {
   readonly result: Audit;
@@ -20,44 +29,57 @@ export interface CheckedAudit {
 /** A suggested call repeats its input. Longer text, and text with a credential, is not repeated. */
 const REPEATED_TEXT_MAX = 4_000;
 
-/** Repeats the audit once for each assumed setting. */
+/** Repeats the audit for the other values of the assumed settings. */
 export function checkAudit(request: AuditRequest, run: (request: AuditRequest) => Audit): CheckedAudit {
   const result = run(request);
   const checks = checksOf(request, result);
-  const deciding = result.assumedSettings.flatMap((setting) => {
-    if (setting.decidesOnlyWriteLoss === true && !request.no_write_loss) return [];
-    const changed = withValues(request, [[setting.name, setting.other]]);
-    const audit = run(changed);
-    const others = checksOf(changed, audit);
-    const failed = checks.filter(({ status }, at) => status === 'holds' && others[at]?.status === 'violated');
-    return failed.length === 0 ? [] : [{ ...setting, failed, audit }];
-  });
-  if (deciding.length === 0) return { result, checks, calls: [] };
-  const withheld = checks.map((check): Check => {
-    const settings = deciding.filter(({ failed }) => failed.includes(check));
-    return settings.length === 0 ? check : { ...check, status: 'unknown', remedy: describeDependence(settings) };
-  });
-  const others = deciding.flatMap(({ decidesOnlyWriteLoss, audit }) => (decidesOnlyWriteLoss === true ? [] : [audit]));
+  const audits = new Map([['{}', result]]);
+  const auditWith = (choices: readonly Choice[]): Audit => {
+    const settings = changedSettings(choices);
+    const key = JSON.stringify(settings);
+    const audit = audits.get(key) ?? run(withValues(request, settings));
+    audits.set(key, audit);
+    return audit;
+  };
+  const assumed = result.assumedSettings.filter((each) => each.decidesOnlyWriteLoss !== true || request.no_write_loss);
+  const omitted = {
+    guesses: assumed.filter(({ isGuess }) => isGuess).map(choicesOf),
+    openWith: () => assumed.map(choicesOf),
+  };
+  const byCheck = checks.map((_, at) =>
+    decidingSettings(omitted, (choices) => {
+      const status = checksOf(request, auditWith(choices))[at]?.status;
+      return status === 'unknown' ? undefined : { passes: status === 'holds', clause: '' };
+    }),
+  );
+  const [first] = present(byCheck);
+  if (first === undefined) return { result, checks, calls: [] };
+  const aboutLoss = assumed.filter((each) => each.decidesOnlyWriteLoss).map(({ name }) => name);
+  const others = present(byCheck)
+    .flatMap(({ passing, failing }) => [passing, ...failing])
+    .filter(({ choices }) => Object.keys(changedSettings(choices)).some((name) => !aboutLoss.includes(name)))
+    .map(({ choices }) => auditWith(choices));
   return {
     result: others.length > 0 ? withoutDoubtfulLosses(result, others) : result,
-    checks: withheld,
-    calls: callsFor(request, deciding),
+    checks: checks.map((check, at) => {
+      const deciding = byCheck[at];
+      return deciding === undefined ? check : { ...check, status: 'unknown', remedy: describeDependence(deciding) };
+    }),
+    calls: callsFor(request, first),
   };
 }
 
-type Values = readonly (readonly [name: string, value: LikelyValue])[];
-
-function withValues(request: AuditRequest, values: Values): AuditRequest {
-  const added = Object.fromEntries(values.map(([name, { value }]) => [name, value]));
+function withValues(request: AuditRequest, added: SettingValues): AuditRequest {
   return { ...request, settings: { ...request.settings, ...added } };
 }
 
-function describeDependence(settings: readonly AssumedSetting[]): string {
+function describeDependence({ passing, failing }: DecidingSettings): string {
+  const names = Object.keys(settingsOfChoices(passing.choices));
   return [
-    `the verdict depends on ${settings.length === 1 ? 'a missing setting' : 'missing settings'}`,
-    `With ${formatList(settings.map(({ name, assumed }) => describeValue(name, assumed)))}, the requirement holds`,
-    ...settings.map(({ name, other }) => `With ${describeValue(name, other)}, the requirement is violated`),
-    `Pass ${formatList(settings.map(({ name }) => name))} as ${settings.length === 1 ? 'a setting' : 'settings'}`,
+    `the verdict depends on ${names.length === 1 ? 'a missing setting' : 'missing settings'}`,
+    `With ${describeChoices(passing.choices)}, the requirement holds`,
+    ...failing.map(({ choices }) => `With ${describeChoices(choices)}, the requirement is violated`),
+    `Pass ${formatList(names)} as ${names.length === 1 ? 'a setting' : 'settings'}`,
   ].join('. ');
 }
 
@@ -76,14 +98,14 @@ function withoutDoubtfulLosses(result: Audit, others: readonly Audit[]): Audit {
   return { ...result, ...impacts, onCoveredPart: impacts, restart: undefined };
 }
 
-function callsFor(request: AuditRequest, settings: readonly AssumedSetting[]): NextCall[] {
+function callsFor(request: AuditRequest, { passing, failing }: DecidingSettings): NextCall[] {
   const { text = '' } = request;
   if (text.length > REPEATED_TEXT_MAX || maskCredentials(text) !== text) return [];
-  const usual: Values = settings.map(({ name, assumed }) => [name, assumed]);
-  return [usual, ...settings.map(({ name, other }): Values => [[name, other]])].map((values) => {
-    const { time_limit_ms: _, response_format: __, ...input } = withValues(request, [...usual, ...values]);
+  return [passing, ...failing].map(({ choices }) => {
+    const settings = settingsOfChoices([...passing.choices, ...choices]);
+    const { time_limit_ms: _, response_format: __, ...input } = withValues(request, settings);
     return {
-      purpose: `For ${formatList(values.map(([name, value]) => describeValue(name, value)))}`,
+      purpose: `For ${describeChoices(choices)}`,
       tool: 'audit_cluster',
       arguments: defined({
         ...input,

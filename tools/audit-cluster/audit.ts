@@ -1,6 +1,9 @@
 /** Runs the audit of a cluster: the current risk, the impact of each loss, and the restart plan. */
-import { decisiveSettings, outageTopics, volatileSettings } from '../../src/catalog/products/decisive-settings.ts';
-import type { ClusterStatus } from '../../src/catalog/products/status-formats.ts';
+import { outageTopics, volatileSettings } from '../../src/catalog/products/decisive-settings.ts';
+import { flagInvalidTimers } from '../../src/deployment/failover.ts';
+import type { ClusterStatus } from '../../src/deployment/read-status.ts';
+import { splitTimers } from '../../src/deployment/timers.ts';
+import { decisiveAmong } from '../../src/deployment/unmodeled-settings.ts';
 import type { Cluster } from '../../src/engines/audit/cluster.ts';
 import {
   type CurrentRisk,
@@ -87,20 +90,26 @@ export function audit(status: ClusterStatus, request: AuditRequest, budget: Budg
     losses: { node: lossesOnCluster('node'), host: lossesOnCluster('host'), zone: lossesOnCluster('zone') },
     ifDown: ifDown && onCluster(ifDown, stoppedNodes),
     downLabels: requested.map(({ label }) => label),
-    restart: settings.volatileSettings.length > 0 ? undefined : safeRestartPlan(status, budget),
+    restart:
+      settings.volatileSettings.length > 0 || status.products.some(flagInvalidTimers)
+        ? undefined
+        : safeRestartPlan(status, budget),
   };
 }
 
 function sortSettings(
-  { unmodeledSettings, usesVersion }: ClusterStatus,
+  { unmodeledSettings, products }: ClusterStatus,
   request: AuditRequest,
 ): Pick<Audit, 'decisiveSettings' | 'unusedSettings' | 'volatileSettings'> {
   const topics = outageTopics(request.no_write_loss);
   const decisive = new Set(
-    [...unmodeledSettings].flatMap(([id, settings]) => decisiveSettings(id, settings, topics).map(({ name }) => name)),
+    [...unmodeledSettings].flatMap(([id, settings]) =>
+      decisiveAmong(products.find((each) => each.id === id) ?? { id }, settings, topics).map(({ name }) => name),
+    ),
   );
+  for (const product of products.filter(flagInvalidTimers))
+    for (const name of Object.keys(splitTimers(product.detector, product.otherSettings).timers)) decisive.add(name);
   const all = new Set([...unmodeledSettings.values()].flatMap(Object.keys));
-  if (usesVersion) all.delete('version');
   const volatile = new Set([...unmodeledSettings].flatMap(([id, settings]) => volatileSettings(id, settings)));
   return {
     decisiveSettings: [...decisive],

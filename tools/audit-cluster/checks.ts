@@ -1,10 +1,11 @@
 /** Decides the requirements of an audit. Availability now is always one of them. */
+
+import { listNames, listSettings } from '../../src/deployment/wording.ts';
 import { type DomainKind, type Impact, isOutage } from '../../src/engines/audit/impact.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import { type Audit, mayBreakQuorum } from './audit.ts';
 import type { AuditRequest } from './schema.ts';
-import { listNames, listSettings } from './wording.ts';
 
 export interface Check {
   /** The key in the result. */

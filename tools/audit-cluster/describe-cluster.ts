@@ -1,10 +1,11 @@
 /** Describes the state of an audited cluster, the effect of each loss, and the restart plan. */
 
+import { listNames } from '../../src/deployment/wording.ts';
 import type { Effect, NodeState, ReplicaGroup } from '../../src/engines/audit/cluster.ts';
 import { type DomainKind, type Impact, isOutage, OUTCOMES } from '../../src/engines/audit/impact.ts';
 import { capitalize, formatList, plural } from '../../src/kernel/format.ts';
 import type { Audit, Loss } from './audit.ts';
-import { countGroups, listNames, nameGroup } from './wording.ts';
+import { countGroups, nameGroup } from './wording.ts';
 
 const EFFECT_PHRASES: Readonly<Record<Effect, string>> = {
   loses_data: 'leaves no up-to-date copy of',
@@ -77,7 +78,7 @@ export function describeNow(audit: Audit): { readonly subject: string; readonly 
       ? `, ${countGroups(groups)}`
       : '';
   return {
-    subject: `${formatList(products)}${nodeCount}${size}${states.length === 0 ? '' : `, with ${states.join(', ')}`}`,
+    subject: `${formatList(products.map(({ title }) => title))}${nodeCount}${size}${states.length === 0 ? '' : `, with ${states.join(', ')}`}`,
     state,
   };
 }

@@ -1,3 +1,4 @@
+import { describeRestart } from '../../src/deployment/survival/restart.ts';
 import type { ReplicaGroup } from '../../src/engines/audit/cluster.ts';
 import type { DomainKind, Impact } from '../../src/engines/audit/impact.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
@@ -10,7 +11,6 @@ import { checkAudit } from './assumed-settings.ts';
 import { type Audit, audit, mayBreakQuorum } from './audit.ts';
 import type { Check } from './checks.ts';
 import { readInput } from './read-input.ts';
-import { describeRestart } from './restart.ts';
 import type { AuditReport, AuditRequest } from './schema.ts';
 import { nameGroup } from './wording.ts';
 

@@ -1,6 +1,6 @@
 /** Reads the files and the text of a request into a cluster. */
 
-import { type ClusterStatus, readClusterStatus } from '../../src/catalog/products/status-formats.ts';
+import { type ClusterStatus, readClusterStatus } from '../../src/deployment/read-status.ts';
 import { createSource, type Source } from '../../src/engines/audit/status/source.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { NODE_STATES } from '../../src/engines/audit/cluster.ts';
 import { DOMAIN_KINDS, OUTCOMES } from '../../src/engines/audit/impact.ts';
 import { SYSTEM_NODES_MAX } from '../../src/kernel/limits.ts';
+import { restartSchema } from '../../src/runtime/schemas/cluster.ts';
 import {
   adviceFields,
   basisFields,
@@ -15,7 +16,6 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { systemSettingsField } from '../../src/runtime/schemas/system.ts';
 import { listedAs, terse } from '../../src/runtime/schemas/unlisted.ts';
-import { restartSchema } from './restart.ts';
 
 /** Longer output must be passed by path. */
 const TEXT_CHARACTERS_MAX = 900_000;

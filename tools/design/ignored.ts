@@ -1,7 +1,7 @@
 /** Finds the arguments that have no effect on a design, a review or a handoff. */
 
-import { resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
-import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import type { DeployedProduct } from '../../src/deployment/deployment.ts';
+import { describeIgnoredSettings } from '../../src/deployment/ignored-settings.ts';
 import { type Additions, mergeAdditions } from '../../src/kernel/answer.ts';
 import {
   type IgnoredArgument,
@@ -10,37 +10,33 @@ import {
   itemPaths,
   unusedArguments,
 } from '../../src/kernel/ignored-arguments.ts';
+import { arg, text } from '../../src/kernel/text.ts';
 import type { HandoffRequest } from '../../src/runtime/schemas/handoff.ts';
-import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { ProposedSolution } from '../../src/runtime/schemas/solution.ts';
-import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
-import { describeIgnoredSettings } from '../analyze-quorum/ignored-settings.ts';
+import { type Problem, situationOf } from './problem.ts';
 import { numberFieldOf } from './review/claims.ts';
 import { consistencyOf } from './solution/requirements.ts';
 
 /** These notes are part of the solution, so a review recomputes them like any other sentence. */
-export function ignoredProblemNotes(problem: DistributedProblem, nodes: number): Additions {
+export function ignoredProblemNotes(problem: Problem, nodes: number): Additions {
   const isWeaker = problem.problem_type === 'consensus' && consistencyOf(problem) !== 'linearizable';
-  const outcomeOf = (settings: SettingValues): unknown => {
-    const product = resolveProduct(problem.system ?? '', 'replication');
-    const values = settingsOf(product, settings);
-    return [
-      analyzeDeployment({ ...problem, nodes, settings }),
-      product.consistency?.(values, nodes),
-      product.simulation?.(values, nodes).protocol,
-    ];
-  };
-  const ignored = unusedArguments(problem, () =>
-    ignoredWhen(isWeaker, ['consistency_requirement'], 'consensus is always linearizable'),
-  );
-  return mergeAdditions({ ignored }, describeIgnoredSettings(problem, outcomeOf, 'the design'));
+  const outcomeOf = (product: DeployedProduct): unknown => [
+    situationOf({ ...problem, nodes, product }),
+    product.consistency?.(product.values, nodes),
+    product.simulation?.(product.values, nodes).protocol,
+  ];
+  const ignored = unusedArguments(problem, () => [
+    ...ignoredWhen(isWeaker, ['consistency_requirement'], 'consensus is always linearizable'),
+    ...ignoredWhen(problem.product === undefined, ['settings'], text`no ${arg('system')} is given`),
+  ]);
+  return mergeAdditions({ ignored }, describeIgnoredSettings(problem.product, outcomeOf, 'the design'));
 }
 
 const NOT_REVIEWED = ['diagram', 'cluster_svg', 'page_html', 'next_steps', 'reproduce', 'handoff', 'specification'].map(
   (name) => `solution.${name}`,
 );
 
-export function ignoredInReview(problem: DistributedProblem, solution: ProposedSolution): IgnoredArgument[] {
+export function ignoredInReview(problem: Problem, solution: ProposedSolution): IgnoredArgument[] {
   const { claims = [] } = solution;
   const unusedNumbers = (['failures', 'latency_ms', 'share'] as const).flatMap((field) =>
     itemPaths(
@@ -53,7 +49,7 @@ export function ignoredInReview(problem: DistributedProblem, solution: ProposedS
   const isAboutOutage = solution.summary !== undefined || claims.some(({ kind }) => kind === 'writable_now');
   return [
     ...ignoredWhen(true, unusedNumbers, 'that kind of claim does not use this number'),
-    ...ignoredWhen(problem.system === undefined, ['problem.settings'], 'no system is given'),
+    ...ignoredWhen(problem.product === undefined, ['problem.settings'], 'no system is given'),
     ...ignoredWhen(!isAboutOutage, ['problem.down'], 'the solution makes no writable_now claim'),
     ...ignoredWhen(true, NOT_REVIEWED, 'the review does not check these fields'),
   ];

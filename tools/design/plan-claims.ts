@@ -1,22 +1,18 @@
 /** The claims of a plan, in the form that `review_solution` checks. Quorums and timeouts are in the configuration. */
 import type { Claim } from '../../src/runtime/schemas/claim.ts';
-import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
+import type { Problem } from './problem.ts';
 import { productFact } from './review/products.ts';
 import type { Plan } from './solution/plan.ts';
 import type { Requirements } from './solution/requirements.ts';
 
-export function claimsOfPlan(
-  { group }: Plan,
-  { type, consistency }: Requirements,
-  problem: DistributedProblem,
-): Claim[] {
+export function claimsOfPlan({ group }: Plan, { type, consistency }: Requirements, problem: Problem): Claim[] {
   const { nodes, replicas, failures, writeQuorum, sizes, candidate, availability } = group;
   const isOneGroup = replicas === nodes;
   const isLinearizable =
     sizes !== undefined &&
     consistency === 'linearizable' &&
     type !== 'transaction' &&
-    (problem.system === undefined || productFact('linearizable', '', problem, nodes)?.holds === true);
+    (problem.product === undefined || productFact('linearizable', '', problem, nodes)?.holds === true);
   return [
     { kind: 'survives_failures', failures },
     ...when(isOneGroup, { kind: 'stops_at_failures', failures: nodes - writeQuorum + 1 }),

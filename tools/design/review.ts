@@ -6,12 +6,14 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
-import { findProduct } from '../../src/catalog/products/catalog.ts';
+import { deploymentReport } from '../../src/deployment/report.ts';
 import { addToAnswer } from '../../src/kernel/answer.ts';
 import { type Basis, type Verdict, weakestBasis } from '../../src/kernel/verdict.ts';
 import { CLAIM_KINDS, findClaimKind } from '../../src/runtime/schemas/claim.ts';
 import type { ProposedSolution } from '../../src/runtime/schemas/solution.ts';
-import type { Deployment } from './product/deployment-rules.ts';
+import type { DeploymentReport } from '../../src/runtime/schemas/system.ts';
+import { deploymentOf, hasProduct, type Problem } from './problem.ts';
+import { hasUncheckedReads } from './product/goals.ts';
 import { type ReviewFindings, reviewVerdict, type Violation } from './review/answer.ts';
 import type { Check } from './review/check.ts';
 import { type CheckedClaim, checkClaims } from './review/claims.ts';
@@ -22,17 +24,27 @@ import { checkFeasibility, checkProtocol } from './review/protocol.ts';
 import { affirmedProtocol } from './review/protocol-names.ts';
 import { classifySentences } from './review/recomputed.ts';
 import { checkImplementations, checkReferences } from './review/references.ts';
+import { checkRequirements } from './review/requirements.ts';
 import { checkRetries } from './review/retries.ts';
 import { checkTimeouts } from './review/timeouts.ts';
 import type { SolveContext } from './solution/plan.ts';
 
-export type Review = ReviewFindings & Verdict;
+export type Review = ReviewFindings & Verdict & { readonly deployment: DeploymentReport };
 
 const REFERENCES = { crash: ['ongaro2014'], byzantine: ['castro1999', 'malkhi1998'] } as const;
 
+const UNMODELED_SETTING = {
+  path: 'configuration.settings',
+  text: 'a setting that is not modeled, and can change the outcome',
+};
+const UNCHECKED_READS = {
+  path: 'problem.consistency_requirement',
+  text: 'the reads of this deployment are not modeled',
+};
+
 /** `citedRuns` are the caller's checks of the stored runs that the solution cites. */
 export function reviewSolution(
-  given: Deployment,
+  given: Problem,
   proposed: ProposedSolution,
   solveContext: SolveContext,
   citedRuns: readonly Check[] = [],
@@ -42,15 +54,12 @@ export function reviewSolution(
   const context = reviewContext(problem, affirmed);
   const claims = checkClaims(affirmed, context);
   const { checks: sentences, unread } = classifySentences(given, solution, context, solveContext);
-  const unmodeled = {
-    path: 'configuration.settings',
-    text: 'a setting that is not modeled, and can change the outcome',
-  };
   const feasibility = checkFeasibility(context);
   const referenceChecks = checkReferences(solution);
   const implementations = checkImplementations(affirmed, context);
   const checks = [
     ...feasibility,
+    ...checkRequirements({ ...affirmed, configuration: proposed.configuration }, context),
     ...checkProtocol(affirmed, context),
     ...withProductSizes(checkConfiguration(context), solution, context),
     ...checkTimeouts(context),
@@ -67,14 +76,22 @@ export function reviewSolution(
   const findings: ReviewFindings = {
     basis: weakestBasis(['proof', ...decisive.map(({ path }) => basisAt(path, solution))]),
     claims,
-    unread: isUndecided ? [unmodeled, ...unread] : unread,
+    unread: [
+      ...(isUndecided ? [UNMODELED_SETTING] : []),
+      ...(hasProduct(problem) && hasUncheckedReads(problem) ? [UNCHECKED_READS] : []),
+      ...unread,
+    ],
     violations,
     claimsChecked,
     designClaimsChecked: claimsChecked - feasibility.length - referenceChecks.length - citedRuns.length,
     references: REFERENCES[context.faultModel].map((id) => reference(id)),
   };
   return addToAnswer(
-    { ...findings, ...reviewVerdict(findings) },
+    {
+      ...findings,
+      ...reviewVerdict(findings),
+      deployment: deploymentReport(deploymentOf(problem), context.settings.nodes?.value),
+    },
     {
       facts: claims.flatMap(({ remarks = [] }) => remarks),
       conditions: [
@@ -92,7 +109,7 @@ function withProductSizes(
   { protocol, configuration = {} }: ProposedSolution,
   { problem, situation }: ReturnType<typeof reviewContext>,
 ): readonly Check[] {
-  const product = findProduct(problem.system ?? '', 'replication');
+  const { product } = problem;
   if (product === undefined || situation === undefined || !protocol.includes(product.title)) return checks;
   const { failuresSurvived = 0, writeQuorum, readQuorum } = situation;
   if (failuresSurvived < (problem.failure_tolerance ?? 0)) return checks;

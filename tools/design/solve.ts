@@ -9,18 +9,16 @@ import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { type Answer, addToAnswer } from '../../src/kernel/answer.ts';
 import { renderAnswer } from '../../src/kernel/render-answer.ts';
 import type { Shortfall } from '../../src/kernel/verdict.ts';
-import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import type { Design, DistributedSolution, SolutionConfiguration } from '../../src/runtime/schemas/solution.ts';
-import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
 import { ignoredProblemNotes } from './ignored.ts';
 import { claimsOfPlan } from './plan-claims.ts';
+import { hasProduct, type Problem, situationOf } from './problem.ts';
 import { planConflicts } from './problem-types/conflict.ts';
 import { planConsensus } from './problem-types/consensus.ts';
 import { planPartitioning } from './problem-types/partitioning.ts';
 import { planReplication } from './problem-types/replication.ts';
 import { planTransactions } from './problem-types/transaction.ts';
 import { productAnswer, productShortfall } from './product/answer.ts';
-import type { Deployment } from './product/deployment-rules.ts';
 import { matchesDesign, productFindings, productSolution, runsDesignProtocol } from './product/product-solution.ts';
 import { designFor } from './product/search.ts';
 import { designAnswer, designShortfall, productDetails, productUsesProtocol } from './solution/answer.ts';
@@ -54,12 +52,12 @@ export interface SolveResult {
   readonly findings: SolutionFindings;
   readonly plan: Plan;
   /** The problem with the settings and the placement of the design. */
-  readonly deployment: Deployment;
+  readonly deployment: Problem;
 }
 
 type Planner = (requirements: Requirements, context: SolveContext) => Plan;
 
-const PLANNERS: Readonly<Record<DistributedProblem['problem_type'], Planner>> = {
+const PLANNERS: Readonly<Record<Problem['problem_type'], Planner>> = {
   consensus: planConsensus,
   replication: planReplication,
   partitioning: planPartitioning,
@@ -68,14 +66,13 @@ const PLANNERS: Readonly<Record<DistributedProblem['problem_type'], Planner>> = 
 };
 
 /** The product, if any, must have a model. Fails with `solution/infeasible` if no protocol can solve the problem. */
-export function solve(given: Deployment, context: SolveContext): SolveResult {
-  const { system } = given;
-  const design = system === undefined ? undefined : designFor(given);
+export function solve(given: Problem, context: SolveContext): SolveResult {
+  const design = hasProduct(given) ? designFor(given) : undefined;
   const problem = design?.deployment ?? given;
   const requirements = designRequirements(problem);
   const plan = PLANNERS[requirements.type](requirements, context);
   const { group, layer } = plan;
-  const situation = analyzeDeployment({ ...problem, nodes: group.nodes });
+  const situation = situationOf({ ...problem, nodes: group.nodes });
   const retry = retrySettings(group.noticeMs, group.noticeMs);
   const hasOwnTimeouts = productUsesProtocol(problem, group);
   // Compute the evidence first: it always finishes, while the simulations may use up the rest of the budget.
@@ -106,13 +103,16 @@ export function solve(given: Deployment, context: SolveContext): SolveResult {
 
     next_calls: nextCalls(problem, group, requirements),
   };
-  const product = design && situation && productFindings(given, design, situation, solution.configuration);
+  const product =
+    hasProduct(given) && design && situation
+      ? productFindings(given, design, situation, solution.configuration)
+      : undefined;
   const described =
     product === undefined
       ? designAnswer(problem, plan, requirements, situation)
       : productAnswer(
           product,
-          productDetails(plan, requirements, product.situation, runsDesignProtocol(problem, plan)),
+          productDetails(plan, requirements, product.situation, runsDesignProtocol(product.design.deployment, plan)),
         );
   const { answer } = addToAnswer({ answer: described }, ignoredProblemNotes(given, nodesOf(given) ?? group.nodes));
   return {
@@ -122,7 +122,8 @@ export function solve(given: Deployment, context: SolveContext): SolveResult {
     },
     answer,
     shortfall: product === undefined ? designShortfall(problem, group, situation) : productShortfall(product),
-    design: product === undefined || matchesDesign(problem, plan, product.situation) ? solution : undefined,
+    design:
+      product === undefined || matchesDesign(product.design.deployment, plan, product.situation) ? solution : undefined,
     deployment: problem,
     findings: findingsOf([...observations, ...(plan.compared ?? [])], explorations),
     plan,

@@ -9,6 +9,7 @@ import {
 } from '../../src/catalog/products/catalog.ts';
 import { productSlug } from '../../src/catalog/products/product-slug.ts';
 import { RUNBOOK_LIBRARY } from '../../src/catalog/products/runbook-library.ts';
+import { listNames } from '../../src/deployment/wording.ts';
 import { resolveDeployment } from '../../src/engines/recovery/deployments.ts';
 import { OUTAGES } from '../../src/engines/recovery/scenarios.ts';
 import { VOLATILE_DIRECTORY } from '../../src/engines/recovery/shell-value.ts';
@@ -18,7 +19,6 @@ import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
 import { slugify } from '../../src/kernel/slugify.ts';
 import { arg, quote, text } from '../../src/kernel/text.ts';
-import { listNames } from '../audit-cluster/wording.ts';
 import { statePattern } from './normalize-topology.ts';
 import { isSingleNode, readScenario } from './read-scenario.ts';
 import { respellNames, respellSettings } from './respell-names.ts';
@@ -132,14 +132,13 @@ function omitForeignVersion({ system, version }: RecoveryRequest): Adjusted {
   if (major === undefined) return omit('it has no number');
   if (VERSION_RANGE.test(version)) return omit('it names several releases');
   if (product === undefined) return undefined;
-  if (product.id === 'etcd' && major === 1 && Number(minor) >= FIRST_KUBERNETES_WITH_ETCD_3_4)
-    return omit(`${version} is read as the version of Kubernetes, not of etcd`);
+  const host = productById(product.id).runbookScope?.hostVersions;
+  if (host?.major === major && Number(minor) >= host.minorMin)
+    return omit(`${version} is read as the version of ${host.title}, not of ${product.title}`);
   const newest = product.versions.at(-1);
   if (newest === undefined || major <= Number.parseInt(newest, 10)) return undefined;
   return omit(`the newest known release of ${product.title} is ${newest}, and distributions have their own numbers`);
 }
-
-const FIRST_KUBERNETES_WITH_ETCD_3_4 = 17;
 
 /** "Before 3.5" does not include 3.5, and "3.9 to 4.0" describes an upgrade. */
 const VERSION_RANGE = /^\s*(?:<(?!=)|(?:pre|before|below|older)\b)|\d\s*(?:->|→| (?:to|or|and) )\s*v?\d/i;

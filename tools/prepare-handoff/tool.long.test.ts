@@ -173,6 +173,6 @@ test.each(['mysql', 'kafka', 'cassandra', 'hazelcast'])('%s gets no design of an
     'specification',
   );
   const solution = await toolCaller('solve_problem').resultOf({ ...problem, include: ['specification'] });
-  expect(solution.summary).toContain(system === 'hazelcast' ? 'there is no design' : 'no TLA+ specification');
+  expect(solution.summary).toContain(system === 'hazelcast' ? 'there is no verdict' : 'no TLA+ specification');
   expect(JSON.stringify(solution)).not.toMatch(/\bRaft|MODULE|"election_timeout_min_ms":150\b/);
 });

@@ -2,6 +2,8 @@ import * as z from 'zod';
 import { maskCredentials } from '../../src/kernel/credentials/mask.ts';
 import { maskDeep } from '../../src/kernel/credentials/secret-mask.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { adjustedAnswer, applyInputRules } from '../../src/kernel/input-rules.ts';
+import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { quote, spellText, text } from '../../src/kernel/text.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import {
@@ -14,10 +16,10 @@ import { handoffRequestSchema, handoffSchema } from '../../src/runtime/schemas/h
 import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 import { prepareHandoff as prepare } from '../design/handoff.ts';
 import { ignoredInHandoff } from '../design/ignored.ts';
+import { PROBLEM_RULES } from '../design/read-problem.ts';
 import type { SolveContext } from '../design/solution/plan.ts';
 import { type SolveResult, solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
-import { declineUnmodeledProduct } from '../solve-problem/input-rules.ts';
 import { handoffMessage } from './message.ts';
 import { route } from './route.ts';
 
@@ -72,7 +74,7 @@ export const prepareHandoff = defineTool({
     const request = maskDeep(given, maskCredentials);
     const { to, ...notes } = providedArguments?.includes('to') === true ? { to: request.to } : route(request);
     const solved = problem && { problem, ...designOf(problem, { budget, progress, isBrief: true }) };
-    const specification = solved?.design && startingSpecification(solved.problem, solved.design);
+    const specification = solved?.design && startingSpecification(solved.deployment, solved.design);
     const handoff = { ...prepare({ ...request, to }), ...defined({ specification }) };
     return {
       answer: {
@@ -89,9 +91,10 @@ export const prepareHandoff = defineTool({
 function designOf(
   problem: DistributedProblem,
   context: SolveContext,
-): Pick<SolveResult, 'design'> & { summary: string } {
-  const reason = declineUnmodeledProduct(problem)?.undecided?.reason;
-  if (reason !== undefined) return { design: undefined, summary: spellText(reason) };
-  const { design, solution } = solve(problem, context);
-  return { design, summary: solution.summary };
+): Pick<SolveResult, 'design' | 'deployment'> & { summary: string } {
+  const read = applyInputRules(problem, PROBLEM_RULES, context.budget);
+  if (read.decline !== undefined)
+    return { design: undefined, summary: spellText(read.decline.outcome), deployment: problem };
+  const { design, answer, deployment } = solve(read.input, context);
+  return { design, summary: summaryOf({ answer: adjustedAnswer(answer, read) }), deployment };
 }

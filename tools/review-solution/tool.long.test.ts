@@ -133,7 +133,7 @@ test('the tolerance of two Patroni nodes depends on where the DCS runs', async (
   const { resultOf } = toolCaller('review_solution');
   const solution = { protocol: 'Patroni', claims: [{ kind: 'survives_failures', failures: 1 }] };
   const problem = { problem_type: 'replication', system: 'patroni', nodes: 2 };
-  expect((await resultOf({ problem, solution })).summary).toContain('set dcs to external');
+  expect((await resultOf({ problem, solution })).summary).toContain('settings.dcs=external');
   const external = { ...problem, failure_tolerance: 1, system: 'Patroni on Kubernetes' };
   expect(await resultOf({ problem: external, solution })).toMatchObject({ violations: [] });
 });

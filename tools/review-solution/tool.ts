@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { present } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { InputRule } from '../../src/kernel/input-rules.ts';
 import { defineTool, type ResultBody, type RunReader } from '../../src/runtime/registry/define-tool.ts';
@@ -11,12 +12,12 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { type ProposedSolution, proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { deploymentField } from '../../src/runtime/schemas/system.ts';
 import { copied } from '../../src/runtime/schemas/unlisted.ts';
 import { ignoredInReview } from '../design/ignored.ts';
-import { DEPLOYMENT_RULES } from '../design/product/deployment-rules.ts';
+import { PROBLEM_RULES } from '../design/read-problem.ts';
 import type { Check } from '../design/review/check.ts';
 import { type Review, reviewSolution } from '../design/review.ts';
-import { completeRedisCluster } from '../solve-problem/input-rules.ts';
 
 /** The tool list shows these fields only once, under `solve_problem`. */
 const reviewedProblem = z.strictObject({
@@ -73,6 +74,7 @@ const output = z.object({
       }),
     )
     .describe('Statements that were not checked. Restate them in claims to have them checked.'),
+  deployment: deploymentField,
   ...trailingFields,
 });
 
@@ -80,9 +82,12 @@ type Input = z.output<typeof input>;
 
 /** Applies a rule of `solve_problem` to the reviewed problem. */
 function forProblem(rule: InputRule<Input['problem']>): InputRule<Input> {
-  return ({ problem }, budget) => {
-    const adjustment = rule(problem, budget);
-    return adjustment && { ...adjustment, change: { problem: { ...problem, ...adjustment.change } } };
+  return (given, budget) => {
+    let { problem } = given;
+    return present([rule(problem, budget)].flat()).map(({ change, ...notes }) => {
+      problem = { ...problem, ...change };
+      return { ...notes, change: { problem } };
+    });
   };
 }
 
@@ -115,7 +120,7 @@ export const reviewSolutionTool = defineTool({
       },
     },
   ],
-  inputRules: [...DEPLOYMENT_RULES, completeRedisCluster].map(forProblem),
+  inputRules: PROBLEM_RULES.map(forProblem),
   declinedFields: () => ({
     violations: [],
     claims_checked: 0,

@@ -3,8 +3,8 @@
  * the shrunk counterexample are only in their fields.
  */
 
-import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
-import { mainCaveatOf } from '../../src/catalog/products/catalog.ts';
+import { calibrationOf } from '../../src/deployment/detector.ts';
+import { mainCaveatOf } from '../../src/deployment/guarantees.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
 import { isEndless } from '../../src/engines/simulator/outages/stalls.ts';
 import { DEFAULT_NETWORK } from '../../src/engines/simulator/request.ts';
@@ -47,7 +47,7 @@ export function simulationAnswer(
     outcome,
     // Metrics would separate a missing verdict from its reason.
     ...mergeAdditions(result, gaps, unmet.length > 0 ? { ...runs, facts: [] } : runs, {
-      details: simulationAssumptions(findings, simulationModelOf(findings, input)),
+      details: simulationAssumptions(findings, simulationModelOf(findings)),
       nextSteps: nextStepsOf(findings).map(minor),
     }),
   };
@@ -164,7 +164,7 @@ function describeSuccess(findings: Findings, { staleReads }: ProductGaps, availa
 /** For a calibrated product, the properties of its protocol rule out a loss, even if none of them counts lost writes. */
 function testedDurability(findings: Findings): boolean {
   const { metrics, product, runs } = findings;
-  const isChecked = metrics.lostWrites !== undefined || (product !== undefined && product.id in CALIBRATIONS);
+  const isChecked = metrics.lostWrites !== undefined || calibrationOf(product?.detector) !== undefined;
   return isChecked && hadFailover(findings) && runs.some(({ acknowledgedWrites }) => acknowledgedWrites > 0);
 }
 
@@ -255,9 +255,11 @@ function describeRuns(findings: Findings, input: SimulationToolRequest): Additio
 }
 
 /** The default node count can stand for one shard, which is too small for the rules of the whole product. */
-function productCaveat({ system, settings, nodes: givenNodes }: SimulationToolRequest, nodes: number): Text {
-  if (givenNodes !== undefined) return mainCaveatOf(system, settings, nodes);
-  const caveat = attempt(() => mainCaveatOf(system, settings, nodes));
+function productCaveat({ deployment, nodes: givenNodes }: SimulationToolRequest, nodes: number): Text {
+  const { product } = deployment ?? {};
+  if (product === undefined) return '';
+  if (givenNodes !== undefined) return mainCaveatOf(product, nodes);
+  const caveat = attempt(() => mainCaveatOf(product, nodes));
   return caveat.ok ? caveat.value : '';
 }
 

@@ -4,7 +4,6 @@ import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { networkSchema, type SimulationToolRequest } from './schema.ts';
-import { isUnsimulated } from './unsimulated.ts';
 
 export function applyDistances(request: SimulationToolRequest): Adjustment<SimulationToolRequest> | undefined {
   const defaults = networkSchema.parse({});
@@ -12,7 +11,7 @@ export function applyDistances(request: SimulationToolRequest): Adjustment<Simul
   const hasDelays =
     network.regions.length > 0 ||
     (['distribution', 'one_way_ms', 'spread_ms'] as const).some((name) => network[name] !== defaults[name]);
-  if (Object.keys(sites).length < 2 || hasDelays || replay !== undefined || isUnsimulated(request)) return undefined;
+  if (Object.keys(sites).length < 2 || hasDelays || replay !== undefined) return undefined;
   const found = regionsOfSites(sites);
   if (found !== undefined) {
     const dataset = network.dataset === defaults.dataset ? found.dataset : network.dataset;

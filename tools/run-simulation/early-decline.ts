@@ -1,6 +1,6 @@
 /** Declines a fault or a deployment of a product before any run, if no run could give a verdict about it. */
 
-import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
+import { calibrationOf } from '../../src/deployment/detector.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
 import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts';
 import { present } from '../../src/kernel/answer.ts';
@@ -9,7 +9,7 @@ import type { Findings, ProductGaps } from './findings.ts';
 import { missingMechanism } from './outages.ts';
 import { simulationModelOf, TEST_REAL_SERVERS, unmodeledFaults } from './product-gaps.ts';
 import type { SimulationToolRequest } from './schema.ts';
-import { describeOutage } from './unsimulated.ts';
+import { describeKnownOutage } from './unsimulated.ts';
 import { requestedFaults } from './verdict.ts';
 
 type Subject = Pick<Findings, 'product' | 'prepared'>;
@@ -18,7 +18,7 @@ type Subject = Pick<Findings, 'product' | 'prepared'>;
 export function gapsBeforeRuns(subject: Subject, input: SimulationToolRequest): ProductGaps | undefined {
   const { product, prepared } = subject;
   if (product === undefined) return undefined;
-  const model = simulationModelOf(subject, input);
+  const model = simulationModelOf(subject);
   if (isUnmodeledShutdown(subject))
     return {
       unmodeled: [
@@ -31,14 +31,14 @@ export function gapsBeforeRuns(subject: Subject, input: SimulationToolRequest): 
   const faults = unmodeledFaults({ prepared, example: undefined }, product.id, product.title);
   const unmodeled = present([...faults, model?.unmodeled]);
   if (unmodeled.length === 0) return undefined;
-  const conditions = input.down === undefined ? [] : describeOutage(input, prepared.request.nodes);
+  const conditions = input.down === undefined ? [] : describeKnownOutage(input, prepared.request.nodes);
   return { unmodeled, conditions, remedy: faults.length > 0 ? TEST_REAL_SERVERS : undefined };
 }
 
 /** Only a calibrated product has a model of its shutdown. The scenario `rolling-restart` kills each node. */
 function isUnmodeledShutdown(subject: Subject): boolean {
   const { product, prepared } = subject;
-  const isModeled = (product?.id ?? '') in CALIBRATIONS && missingMechanism(subject) === undefined;
+  const isModeled = calibrationOf(product?.detector) !== undefined && missingMechanism(subject) === undefined;
   return prepared.request.scenario === 'rolling-restart' || (!isModeled && requestedFaults(prepared).some(isPlanned));
 }
 

@@ -1,5 +1,6 @@
 import type { Calibration } from '../../src/catalog/products/calibration.ts';
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
+import type { DeployedProduct } from '../../src/deployment/deployment.ts';
+import type { DeploymentAnalysis } from '../../src/deployment/survival/analysis.ts';
 import type { Counterexample } from '../../src/engines/simulator/counterexample.ts';
 import type { aggregateMetrics } from '../../src/engines/simulator/metrics.ts';
 import type { OutageMeasurement } from '../../src/engines/simulator/outages/measure-outages.ts';
@@ -8,7 +9,6 @@ import type { PreparedSimulation } from '../../src/engines/simulator/prepare.ts'
 import type { RunSummary } from '../../src/engines/simulator/summary.ts';
 import type { Additions } from '../../src/kernel/answer.ts';
 import type { Text } from '../../src/kernel/text.ts';
-import type { DeploymentAnalysis } from '../analyze-quorum/deployment.ts';
 import type { PropertyVerdict } from './invariants.ts';
 
 export interface Findings {
@@ -21,7 +21,7 @@ export interface Findings {
   readonly measurement: OutageMeasurement | undefined;
   readonly calibration?: Calibration | undefined;
   /** The product selected by `system`, if any. */
-  readonly product: ProductFacet<'replication'> | undefined;
+  readonly product: DeployedProduct | undefined;
   /** Undefined unless a fault has no end, and the verdict is about liveness too. */
   readonly stalls?: Stalls | undefined;
   /** The caller asks only about safety. */

@@ -3,7 +3,10 @@
  * renders one run.
  */
 
-import { replicationPremises, resolveProduct } from '../../src/catalog/products/catalog.ts';
+import { replicationPremises } from '../../src/catalog/products/catalog.ts';
+import type { OutageRange } from '../../src/catalog/products/leader-outage.ts';
+import { failoverOf } from '../../src/deployment/failover.ts';
+import { deploymentReport } from '../../src/deployment/report.ts';
 import { outageRetryCalls } from '../../src/deployment/write-outage.ts';
 import { shrinkRun } from '../../src/engines/simulator/counterexample.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
@@ -33,11 +36,13 @@ import { simulationNextCalls } from './next-calls.ts';
 import { findCalibration, reportedOutages, simulatedWriteOutage } from './outages.ts';
 import { productFindings } from './product-findings.ts';
 import { productGaps, simulationModelOf } from './product-gaps.ts';
+import { missingSettings } from './product-model.ts';
+import { productTimeouts } from './product-timings.ts';
 import { type RenderedRun, renderRun } from './render-run.ts';
 import { simulationRequestFrom, withVariantFaults } from './request.ts';
 import { neededDurationMs } from './run-length.ts';
 import type { SimulationDecline, SimulationReport, SimulationToolRequest } from './schema.ts';
-import { siteLossOf } from './site-loss.ts';
+import { longestRoundTripMs, siteLossOf } from './site-loss.ts';
 import { withUnsentMessages } from './unreplicated-writes.ts';
 import { requestedFaults, rulesOutLoss, settingsGiven, simulationVerdict } from './verdict.ts';
 
@@ -58,7 +63,7 @@ export async function handleRunSimulation(
   context: SimulationContext,
 ): Promise<SimulationReport | SimulationDecline> {
   const original = prepare(simulationRequestFrom(input));
-  const product = input.system === undefined ? undefined : resolveProduct(input.system, 'replication');
+  const product = input.deployment?.product;
   const early = gapsBeforeRuns({ product, prepared: original }, input);
   if (early !== undefined) return declineOf(early, product);
   // The outages are the answer, so they are measured before the other runs can exhaust the time limit.
@@ -92,10 +97,11 @@ function reportOf(
   const { prepared, runs, example, stalls } = findings;
   const isDisplayed = context.isBrief !== true || input.include.length > 0;
   const displayed = isDisplayed ? displayedRun(findings, context.budget) : undefined;
-  const outages = reportedOutages(findings)?.map(({ source: _source, ...outage }) =>
+  const reported = reportedOutages(findings);
+  const outages = reported?.map(({ source: _source, ...outage }) =>
     settingsGiven(findings).isMet ? outage : { ...outage, lost_writes: 'possible' as const },
   );
-  const outage = simulatedWriteOutage(outages ?? [], findings, input.failover);
+  const outage = simulatedWriteOutage(reported ?? [], findings, productFailover(findings, input), input.deployment);
   const verdict = simulationVerdict(findings, (unmet) => simulationAnswer(findings, gaps, unmet, input));
   return {
     ...verdict,
@@ -110,6 +116,7 @@ function reportOf(
       counterexample: example === undefined ? undefined : counterexampleFields(example, prepared),
       outages,
       write_outage: outage,
+      deployment: input.deployment && deploymentReport(input.deployment, prepared.request.nodes),
       calibrated_on: findings.calibration?.release,
       given: describeGivenStates(prepared),
       premises: premisesOf(findings),
@@ -124,6 +131,12 @@ function reportOf(
       ...simulationNextCalls(findings, input, context.repeatCall),
     ],
   };
+}
+
+/** Undefined unless the runs have the product's own timers. */
+function productFailover({ product, prepared }: Findings, input: SimulationToolRequest): OutageRange | undefined {
+  if (product === undefined || productTimeouts(input)?.isOverridden !== false) return undefined;
+  return failoverOf(product, longestRoundTripMs(prepared.request.network));
 }
 
 function gatherFindings(
@@ -142,11 +155,11 @@ function gatherFindings(
     stalls,
     isSafetyOnly,
     isUndecided,
-    missingSettings: input.missingSettings ?? [],
+    missingSettings: missingSettings(input, prepared.request.nodes),
     isRestartAssumed: input.isRestartAssumed === true,
     siteLoss: siteLossOf(input),
   };
-  return { ...findings, calibration: findCalibration(findings, simulationModelOf(findings, input)) };
+  return { ...findings, calibration: findCalibration(findings, simulationModelOf(findings)) };
 }
 
 /** No property says `holds` if the runs could have missed a loss. */

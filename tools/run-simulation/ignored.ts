@@ -7,7 +7,6 @@ import { type IgnoredArgument, ignoredWhen } from '../../src/kernel/ignored-argu
 import { arg, text } from '../../src/kernel/text.ts';
 import { recordedSearch, simulationRequestFrom } from './request.ts';
 import type { SimulationToolRequest } from './schema.ts';
-import { isUnsimulated } from './unsimulated.ts';
 
 type FaultInput = NonNullable<SimulationToolRequest['faults']>[number];
 
@@ -25,7 +24,7 @@ const FAULT_FIELDS: Readonly<Record<FaultInput['kind'], readonly (keyof FaultInp
 };
 
 export function ignoredBySimulation(input: SimulationToolRequest): IgnoredArgument[] {
-  if ([input.protocol, input.variant, input.scenario].includes(LIST) || isUnsimulated(input)) return [];
+  if ([input.protocol, input.variant, input.scenario].includes(LIST)) return [];
   if (input.replay !== undefined) {
     const others = Object.keys(input).filter((name) => !USED_WITH_REPLAY.includes(name));
     return ignoredWhen(true, others, 'a replay token fixes the whole run');

@@ -1,20 +1,17 @@
 /** Reduces a cluster of brokers to the replicas of one partition, which is what the simulator runs. */
-import { findProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
 import { nodesAtSites } from '../../src/catalog/products/nodes-at-sites.ts';
-import { splitSettings } from '../../src/catalog/products/settings.ts';
 import type { Sites } from '../../src/engines/simulator/latency/site-regions.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
+import { simulationOf } from './product-model.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
 const REPLICAS_MIN = 2;
 
 export function simulateOnePartition(request: SimulationToolRequest): Adjustment<SimulationToolRequest> | undefined {
-  const { system = '', sites, settings, down = [], faults = [], network } = request;
-  const product = findProduct(system, 'replication');
+  const { deployment, sites, down = [], faults = [], network } = request;
   const nodes = nodesAtSites(sites, request.nodes, 'nodes');
-  if (product === undefined || nodes === undefined) return undefined;
-  const { partition } =
-    product.simulation?.(settingsOf(product, splitSettings(product, settings).modeled), nodes) ?? {};
+  if (nodes === undefined) return undefined;
+  const { partition } = simulationOf(deployment?.product, nodes) ?? {};
   if (partition === undefined || partition.replicas < REPLICAS_MIN || partition.replicas >= nodes) return undefined;
   const named = [...down, ...faults.flatMap((fault) => [fault.nodes, fault.from, fault.command_nodes].flat())];
   // A broker that the caller names may or may not have a replica.
@@ -24,7 +21,7 @@ export function simulateOnePartition(request: SimulationToolRequest): Adjustment
   const placed = sites && placeReplicas(sites, replicas, isSpread, named);
   if (named.some((name = '') => Object.hasOwn(sites ?? {}, name) && placed?.[name] === undefined)) return undefined;
   return {
-    change: { nodes: replicas, sites: placed, wholeCluster: { nodes, sites } },
+    change: { nodes: replicas, sites: placed },
     conditions: [`These nodes are the replicas of one partition, in the cluster of ${nodes}.`],
   };
 }

@@ -1,7 +1,11 @@
 /** Converts the measured outages to result records, and decides whether their lengths apply to the named product. */
-import { CALIBRATIONS, type Calibration } from '../../src/catalog/products/calibration.ts';
+import type { Calibration } from '../../src/catalog/products/calibration.ts';
 import type { OutageRange } from '../../src/catalog/products/leader-outage.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
+import type { Deployment } from '../../src/deployment/deployment.ts';
+import { calibrationOf } from '../../src/deployment/detector.ts';
+import { lostWritesOf } from '../../src/deployment/leader-loss.ts';
+import { describedNodes } from '../../src/deployment/members.ts';
 import { writeOutage } from '../../src/deployment/write-outage.ts';
 import type { NodeSelector } from '../../src/engines/protocols/kit/fault.ts';
 import { isPlanned } from '../../src/engines/simulator/faults/fault-traits.ts';
@@ -36,7 +40,7 @@ export const LOSS_WINDOW_MS_MIN = 1000;
 /** The product's entry in the calibration table, if it covers every fault of the runs. */
 export function findCalibration(findings: Findings, model: SimulationModel | undefined): Calibration | undefined {
   const { product, measurement, isUndecided, siteLoss } = findings;
-  const calibration = product && CALIBRATIONS[product.id];
+  const calibration = calibrationOf(product?.detector);
   if (calibration === undefined || measurement === undefined || isUndecided || model?.isUncalibrated) return undefined;
   // A single node needs no election, which the measured clusters did.
   if (findings.prepared.request.nodes === 1) return undefined;
@@ -48,7 +52,7 @@ export function findCalibration(findings: Findings, model: SimulationModel | und
 
 /** The product's rule that the runs lack, because their settings select the textbook protocol. */
 export function missingMechanism({ product, prepared }: Pick<Findings, 'product' | 'prepared'>): Fact | undefined {
-  const { requires = {}, premise } = CALIBRATIONS[product?.id ?? ''] ?? {};
+  const { requires = {}, premise } = calibrationOf(product?.detector) ?? {};
   const isSelected = Object.entries(requires).every(([name, value]) => prepared.request.settings[name] === value);
   return isSelected ? undefined : premise;
 }
@@ -60,7 +64,7 @@ export function predictsStableLeader(findings: Findings): boolean {
 
 /** A measured deviation of the real product from the model, under one of the faults of the runs. */
 export function findDeviation({ product, measurement }: Findings): Calibration['deviation'] {
-  const deviation = product && CALIBRATIONS[product.id]?.deviation;
+  const deviation = calibrationOf(product?.detector)?.deviation;
   return deviation?.faults.some((fault) => measurement?.faultClasses.includes(fault)) ? deviation : undefined;
 }
 
@@ -114,19 +118,27 @@ export function simulatedWriteOutage(
   outages: readonly Omit<ReportedOutage, 'source'>[],
   findings: Findings,
   failover: OutageRange | undefined,
+  deployment: Deployment | undefined,
 ): WriteOutage | undefined {
   if (outages.length === 0) return undefined;
   const { calibration, prepared, metrics } = findings;
-  const mayLose = (metrics.lostWrites?.count ?? 0) > 0 || outages.some((each) => each.lost_writes !== 0);
+  const isFailover = outages.some((each) => each.leader_lost && !each.planned);
+  const isLost = (metrics.lostWrites?.count ?? 0) > 0 || outages.some((each) => each.lost_writes !== 0);
+  const ofRuns = isLost ? 'possible' : hasTimes(findings) ? 'none' : 'unknown';
+  // Runs that lose nothing are only samples of what the product's rules allow.
+  const ofRules =
+    isFailover && deployment
+      ? lostWritesOf(describedNodes(deployment) ? deployment : { ...deployment, node_count: prepared.request.nodes })
+      : 'none';
   const lengthsMs = outages
     .flatMap((each) => [each.min_length_s, each.max_length_s])
     .map((s) => Math.round(1000 * (s ?? Infinity)));
-  const bounds = outages.some((each) => each.leader_lost && !each.planned) ? failover : undefined;
+  const bounds = isFailover ? failover : undefined;
   const minMs = Math.min(...lengthsMs, bounds?.minMs ?? Infinity);
   const maxMs = Math.max(Math.max(...lengthsMs) + (calibration?.overheadMs ?? 0), bounds?.maxMs ?? 0);
   return writeOutage({
     range: maxMs === Infinity ? undefined : { minMs, maxMs },
-    lostWrites: mayLose ? 'possible' : hasTimes(findings) ? 'none' : 'unknown',
+    lostWrites: isLost || ofRules === 'none' ? ofRuns : ofRules,
     calibration,
     roundTripMs: 2 * prepared.request.network.oneWayMs,
   });

@@ -1,6 +1,5 @@
 /** Words the worst outage and any loss of writes, with their causes and remedies. `answer.ts` builds sentences of them. */
 
-import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
 import {
   explainDemotion,
   explainLoss,
@@ -8,6 +7,7 @@ import {
   explainPlannedLoss,
   explainReturnLoss,
 } from '../../src/catalog/products/outage-causes.ts';
+import { calibrationOf } from '../../src/deployment/detector.ts';
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
 import { describeFault } from '../../src/engines/simulator/faults/describe-fault.ts';
 import type { FaultClass } from '../../src/engines/simulator/outages/fault-class.ts';
@@ -16,7 +16,6 @@ import type { Additions } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import { arg, call, type Text, text } from '../../src/kernel/text.ts';
-import { findModel } from '../tune-timeouts/scope.ts';
 import type { Findings } from './findings.ts';
 import {
   findDeviation,
@@ -28,6 +27,7 @@ import {
   reportedOutages,
   showsAvailability,
 } from './outages.ts';
+import { simulationOf } from './product-model.ts';
 import { describeCoordinatorLoss } from './site-loss.ts';
 import { requestedFaults } from './verdict.ts';
 
@@ -126,7 +126,8 @@ function explainLossIn(outage: ReportedOutage, findings: Findings): LossExplanat
 
 /** How to get the length of an outage, for a calibrated product whose outages were not measured. */
 export function describeUnmeasured({ product, prepared, measurement, isUndecided }: Findings): Text | undefined {
-  if (product === undefined || !(product.id in CALIBRATIONS) || isUndecided || measurement) return undefined;
+  if (product === undefined || calibrationOf(product.detector) === undefined || isUndecided || measurement)
+    return undefined;
   if (prepared.request.scenario === 'swarm')
     return text`For the length of an outage, name a fault, e.g. ${arg('scenario', 'leader-lost')}.`;
   if (requestedFaults(prepared).length === 0) return undefined;
@@ -160,7 +161,7 @@ function describeUncalibrated(findings: Findings): Text {
   const { product } = findings;
   const missing = missingMechanism(findings);
   if (missing !== undefined) return `With these settings, this rule is not simulated: ${missing.text}`;
-  if (product !== undefined && !(product.id in CALIBRATIONS) && findModel(product.id)?.id === product.id)
+  if (product?.detector !== undefined && calibrationOf(product.detector) === undefined)
     return text`This case is not calibrated: ${call('tune_timeouts')} estimates the time of a failover.`;
   return text`This case is not calibrated: ${call('test_implementation')} can measure the outage on a real ${product?.title ?? ''} cluster.`;
 }
@@ -184,17 +185,15 @@ function describeNoOutage(
   if (product !== undefined && deviation !== undefined)
     return result(
       'is designed to continue with the same leader, but may not',
-      `On a real ${CALIBRATIONS[product.id]?.release} cluster, ${deviation.observed}.`,
+      `On a real ${calibrationOf(product.detector)?.release} cluster, ${deviation.observed}.`,
     );
   if (!showsAvailability(findings)) return result('may or may not stop writes', describeUncalibrated(findings));
   if (!hasTimes(findings)) return result('keeps accepting writes', describeUncalibrated(findings));
   const isStable = predictsStableLeader(findings) && runs.every(({ elections }) => elections <= 1);
-  const needsPreVote = product?.id === 'etcd' && prepared.request.settings.pre_vote === 'true';
+  const since = prepared.request.settings.pre_vote === 'true' ? simulationOf(product)?.preVoteSince : undefined;
   return result(
     `keeps accepting writes${isStable ? ' with the same leader' : ''} (no outage exceeded ${formatSeconds(resolutionMs / 1000)})`,
-    needsPreVote
-      ? 'This assumes pre-vote, the default since etcd 3.5: without it, a rejoining follower forces an election.'
-      : undefined,
+    since && `This assumes pre-vote, the default since ${since}: without it, a rejoining follower forces an election.`,
   );
 }
 

@@ -7,9 +7,10 @@ import type { SimulationReport } from './schema.ts';
 
 const { resultOf, failureOf } = toolCaller<Rendered<SimulationReport>>('run_simulation');
 const SHORT = { nodes: 3, runs: 1, duration_ms: 1000, settle_ms: 3000 };
+const PAIR = { system: 'patroni', nodes: 2, settings: { dcs: 'colocated' } };
 
 test.each([
-  [{ system: 'patroni', nodes: 2, scenario: 'leader-down' }, 'can stop accepting writes'],
+  [{ ...PAIR, scenario: 'leader-down' }, 'can stop accepting writes'],
   [{ system: 'mongodb', nodes: 9, scenario: 'leader-down' }, 'at most 7 voting members'],
   [{ system: 'redpanda', nodes: 5, down: ['n1', 'n2'] }, 'can stop'],
   [{ system: 'zookeeper', scenario: 'stale-reads' }, 'not linearizable'],
@@ -53,10 +54,10 @@ test.each([
   [{ system: 'redis-sentinel', faults: [crash(['n1'], 500), crash(['n2'], 35_000)] }, 'violated'],
   [{ system: 'redis-sentinel', scenario: 'split-brain' }, 'violated'],
   [{ system: 'redis-sentinel', faults: [crash(['leader'], 500, 3500)] }, 'violated'],
-  [{ system: 'patroni', nodes: 2, scenario: 'leader-down' }, 'unknown'],
+  [{ ...PAIR, scenario: 'leader-down' }, 'unknown'],
   [{ system: 'patroni', nodes: 2, scenario: 'leader-down', settings: { dcs: 'external' } }, 'violated'],
-  [{ system: 'patroni', nodes: 2, faults: [loss(400, 500), crash(['leader'], 500)] }, 'unknown'],
-  [{ system: 'patroni', nodes: 2, faults: [loss(400, 600), crash(['leader'], 500)] }, 'violated'],
+  [{ ...PAIR, faults: [loss(400, 500), crash(['leader'], 500)] }, 'unknown'],
+  [{ ...PAIR, faults: [loss(400, 600), crash(['leader'], 500)] }, 'violated'],
   [{ system: 'patroni', scenario: 'leader-down' }, 'violated'],
   [{ system: 'patroni', faults: [crash(['leader'], 500, 3500)] }, 'holds'],
   [{ system: 'patroni', faults: [crash(['leader'], 500), crash(['n3'], 3000, 3100)] }, 'violated'],

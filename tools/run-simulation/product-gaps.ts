@@ -1,13 +1,12 @@
 /** States where the simulated protocol does not behave like the named product. */
 
 import { UNMODELED_FAULTS } from '../../src/catalog/products/calibration.ts';
-import { settingsOf } from '../../src/catalog/products/catalog.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
-import { splitSettings } from '../../src/catalog/products/settings.ts';
 import { countOf, isPlanned, mostCrashed, traitsOf } from '../../src/engines/simulator/faults/fault-traits.ts';
 import { mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { call, text } from '../../src/kernel/text.ts';
 import type { Findings, ProductGaps } from './findings.ts';
+import { simulationOf } from './product-model.ts';
 import type { SimulationToolRequest } from './schema.ts';
 import { staleReads } from './stale-reads.ts';
 import { requestedFaults } from './verdict.ts';
@@ -15,32 +14,28 @@ import { checkCrashes, checkPartition, checkSiteLoss } from './voting-rules.ts';
 
 export const TEST_REAL_SERVERS = text`Test this on real servers with ${call('test_implementation')}.`;
 
-export function simulationModelOf(
-  { product, prepared }: Pick<Findings, 'product' | 'prepared'>,
-  input: SimulationToolRequest,
-): SimulationModel | undefined {
-  return product?.simulation?.(
-    settingsOf(product, splitSettings(product, input.settings).modeled),
-    prepared.request.nodes,
-  );
+export function simulationModelOf({
+  product,
+  prepared,
+}: Pick<Findings, 'product' | 'prepared'>): SimulationModel | undefined {
+  return simulationOf(product, prepared.request.nodes);
 }
 
 export function productGaps(findings: Findings, input: SimulationToolRequest): ProductGaps {
   const { product, calibration } = findings;
-  const model = simulationModelOf(findings, input);
+  const model = simulationModelOf(findings);
   if (product === undefined || model === undefined) return staleReads(findings);
-  const { modeled: settings } = splitSettings(product, input.settings);
   const { title } = product;
   // The calibration covers the faults, except for their effect on a coordinator that runs on the same nodes.
   const isCovered = calibration !== undefined && model.failoverVotes === undefined;
   const quorums =
     findings.siteLoss?.analysis === undefined
       ? [
-          checkCrashes(findings, product, { ...input, settings }, isCovered || losesUnsavedData(findings)),
+          checkCrashes(findings, product, input, isCovered || losesUnsavedData(findings)),
           checkPartition(findings, title, model),
         ]
       : [checkSiteLoss(findings, title)];
-  const reads = staleReads(findings, settings);
+  const reads = staleReads(findings);
   const faults = isCovered ? [] : unmodeledFaults(findings, product.id, title);
   const inModel = [model.unmodeled, undecidedShutdown(findings, model)];
   const unmodeled = present([...[...quorums, reads].flatMap((gaps) => gaps.unmodeled), ...faults, ...inModel]);

@@ -18,7 +18,7 @@ test.each([
   ['zookeeper', { tickTime: 1000, syncLimit: 4, connections: false }, 3.5, 5.5],
   ['kafka', { ...KAFKA, KAFKA_BROKER_SESSION_TIMEOUT_MS: 18_000, 'replica.lag.time.max.ms': 10_000 }, 16, 18.1],
   ['mongodb', { w: 'majority', electionTimeoutMillis: 5000 }, 3, 5.8],
-  ['mongodb', { election_timeout_min_ms: 200, election_timeout_max_ms: 400 }, 0.15, 0.5],
+  ['mongodb', { w: 'majority', election_timeout_min_ms: 200, election_timeout_max_ms: 400 }, 0.15, 0.5],
   ['mysql-group-replication', { group_replication_member_expel_timeout: 0 }, 5, 7.1],
   ['patroni', { ttl: 60, loop_wait: 5, retry_timeout: 10 }, 55, 61],
   ['redis-sentinel', { 'down-after-milliseconds': 5000 }, 5, 7.5],

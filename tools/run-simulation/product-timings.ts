@@ -1,126 +1,112 @@
 /** Runs a product with its own timeouts, given or default. */
 
 import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
-import { findProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
-import { failoverRange } from '../../src/catalog/products/leader-outage.ts';
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
 import { settingSections } from '../../src/catalog/products/setting-sections.ts';
-import { readProductSettings, splitSettings } from '../../src/catalog/products/settings.ts';
+import { omitSettings, readProductSettings } from '../../src/catalog/products/settings.ts';
+import type { Detector } from '../../src/deployment/deployment.ts';
+import { calibrationOf } from '../../src/deployment/detector.ts';
+import { brokenRules } from '../../src/deployment/failover.ts';
+import { DEFAULT_NODE_COUNT } from '../../src/deployment/members.ts';
+import { settingNamed, splitTimers, timerValues } from '../../src/deployment/timers.ts';
 import { type FittedSettings, fitSettings, timeWindow } from '../../src/engines/elections/fitted-settings.ts';
 import { timingOf } from '../../src/engines/elections/tune.ts';
 import { getProtocol } from '../../src/engines/protocols/catalog.ts';
 import { configFrom } from '../../src/engines/protocols/config-from.ts';
-import {
-  findSetting,
-  type Setting,
-  type SettingValues,
-  stringifySettings,
-} from '../../src/engines/protocols/settings.ts';
-import { attempt, fail, renderReceived } from '../../src/kernel/failure.ts';
+import { type Setting, type SettingValues, stringifySettings } from '../../src/engines/protocols/settings.ts';
+import type { IgnoredInput } from '../../src/kernel/answer.ts';
+import { attempt } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { findNamed } from '../../src/kernel/names.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
 import { call, text } from '../../src/kernel/text.ts';
-import { detectorOf } from '../tune-timeouts/scope.ts';
-import { readValue, settingNamed } from '../tune-timeouts/settings.ts';
-import { ruleText } from '../tune-timeouts/warnings.ts';
-import { DEFAULT_NODES } from './product.ts';
-import { type Detector, PROTOCOL_TIMEOUTS } from './protocol-timeouts.ts';
+import { simulationOf } from './product-model.ts';
+import { PROTOCOL_TIMEOUTS, type TimedDetector } from './protocol-timeouts.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
-type Elections = ProductFacet<'elections'>;
+export interface ProductTimeouts {
+  /** All settings of the protocol that the request decides. */
+  readonly settings: SettingValues;
+  /** The product's other settings. */
+  readonly unread: SettingValues;
+  /** True if the caller also gave timeouts under the protocol's names. */
+  readonly isOverridden: boolean;
+  readonly notes: Adjustment<object>;
+}
 
 /** A caller who sets one of these asks for the textbook failover of primary-backup, instead of the product's. */
 const STORE_SETTINGS = ['failover', 'promote', 'fallback_ms', 'operator_ms'];
 
-/** Replaces the product's timeout settings by those of the protocol that models it. */
-export function translateTimeouts({
-  system = '',
+/** Translates the product's timers into the timeouts of the protocol that models it. Undefined if the runs lack them. */
+export function productTimeouts({
+  deployment,
   settings,
   variant,
   faults = [],
-}: SimulationToolRequest): Adjustment<SimulationToolRequest> | undefined {
-  const product = findProduct(system, 'replication');
-  const elections = product && detectorOf(product.id);
-  if (product?.simulation === undefined || elections === undefined) return undefined;
-  const model = product.simulation(settingsOf(product, splitSettings(product, settings).modeled), DEFAULT_NODES);
-  const mapping = PROTOCOL_TIMEOUTS[model.protocol];
-  if (mapping === undefined) return undefined;
+}: SimulationToolRequest): ProductTimeouts | undefined {
+  const { product } = deployment ?? {};
+  const model = simulationOf(product);
+  const mapping = PROTOCOL_TIMEOUTS[model?.protocol ?? ''];
+  if (product?.detector === undefined || model === undefined || mapping === undefined) return undefined;
+  const { detector } = product;
   const usesStore =
     faults.some(({ command }) => command === 'promote') ||
     (!('manager' in settings) && STORE_SETTINGS.some((name) => name in settings));
-  const { mechanisms, options = [] }: Partial<SimulationModel> = usesStore ? {} : model;
-  const { given, optionValues, others } = splitTimeouts(elections, model.protocol, options, settings);
-  const names = Object.keys({ ...given, ...optionValues });
+  // The mechanisms of a measured release are not those of one with other timers.
+  const isOtherDetector = product.id in CALIBRATIONS && calibrationOf(detector) === undefined;
+  const { mechanisms, options = [] }: Partial<SimulationModel> = usesStore || isOtherDetector ? {} : model;
+  const { timers, others } = splitTimers(detector, product.otherSettings);
+  const optionOf = (name: string): Setting | undefined => findNamed(name, options, settingSections(detector.id));
+  const given = Object.entries(others).flatMap(([name, value]) => {
+    const option = optionOf(name);
+    return option === undefined ? [] : [[option.name, inUnitOf(option, value)] as const];
+  });
+  const names = [
+    ...new Set([
+      ...Object.keys(timers).map((name) => settingNamed(detector, name)?.name ?? name),
+      ...given.map(([name]) => name),
+    ]),
+  ];
   // The recorded search for a seeded bug depends on the protocol's default timeouts.
   if (variant !== undefined && names.length === 0) return undefined;
-  const defaults = Object.fromEntries(elections.settings.map(({ name, defaultValue }) => [name, defaultValue]));
-  const fitted = fitSettings(elections, 1, { ...defaults, ...given });
+  const values = timerValues(detector, timers);
+  const fitted = fitSettings(detector, 1, values);
   const translated = {
-    ...mapping.settingsFor(timedDetector(elections, fitted), model.settings),
+    ...mapping.settingsFor(timedDetector(detector, fitted), model.settings),
     ...mechanisms?.({
-      ...defaults,
-      ...given,
-      ...readProductSettings({ id: product.id, title: product.title, settings: options }, optionValues),
+      ...values,
+      ...readProductSettings({ id: product.id, title: product.title, settings: options }, Object.fromEntries(given)),
     }),
   };
-  const read = Object.keys({ ...elections.timeout, ...elections.heartbeat });
-  const unread = mechanisms === undefined ? names.filter((name) => !read.includes(name)) : [];
-  const overridden = names.length === 0 ? [] : Object.keys(translated).filter((name) => name in settings);
-  const violated = fitted.violatedRules.filter(({ isRecommendation }) => !isRecommendation);
-  const rules = violated.map((rule) => ruleText(elections, rule)).join('. ');
-  const harmlessBecause = 'only the time to detect a failure is simulated';
+  const read = Object.keys({ ...detector.timeout, ...detector.heartbeat });
+  const overridden = Object.keys(translated).filter((name) => name in settings);
   return {
-    change: {
-      settings: withTimeouts(model.protocol, translated, others),
-      ...(!Object.keys(translated).some((name) => name in others) && {
-        failover: failoverRange(elections, fitted, 0, CALIBRATIONS[product.id]),
-      }),
+    settings: withTimeouts(model.protocol, translated, settings),
+    unread: omitSettings(others, Object.keys(others).filter(optionOf)),
+    isOverridden: overridden.length > 0,
+    notes: {
+      conditions:
+        overridden.length === 0 || names.length === 0
+          ? []
+          : [`${formatList(overridden)} took priority over ${formatList(names)}.`],
+      ignored: describeUnread(mechanisms === undefined ? names.filter((name) => !read.includes(name)) : []),
+      ...declineBroken(product.title, brokenRules({ detector, settings: fitted })),
     },
-    conditions: overridden.length === 0 ? [] : [`${formatList(overridden)} took priority over ${formatList(names)}.`],
-    ignored: unread.length === 0 ? [] : [{ what: `${formatList(unread)} had no effect`, harmlessBecause }],
-    ...(violated.length > 0 && {
-      remedy: text`Correct the timeouts, or let ${call('tune_timeouts')} choose them.`,
-      undecided: {
-        reason: text`There is no verdict, because the settings break a rule of ${product.title}. ${rules}.`,
-      },
-    }),
   };
 }
 
-/** Separates the settings of the failure detector from the others, and resolves the names of both. */
-function splitTimeouts(
-  elections: Elections,
-  protocol: string,
-  options: readonly Setting[],
-  settings: SettingValues,
-): { readonly given: Record<string, number>; readonly optionValues: SettingValues; readonly others: SettingValues } {
-  const given: Record<string, number> = {};
-  const others: Record<string, SettingValues[string]> = {};
-  const optionValues: typeof others = {};
-  for (const [name, value] of Object.entries(settings)) {
-    const setting = settingNamed(elections, name);
-    if (setting === undefined) {
-      const option = findNamed(name, options, settingSections(elections.id));
-      if (option === undefined) others[findSetting(getProtocol(protocol).settings, name)?.name ?? name] = value;
-      else optionValues[option.name] = inUnitOf(option, value);
-      continue;
-    }
-    const number = readValue(setting, value);
-    if ((given[setting.name] ?? number) !== number) {
-      fail('input/conflict', {
-        message: `${setting.name} is given twice, with different values`,
-        path: `settings.${name}`,
-        received: renderReceived(value),
-        expected: String(given[setting.name]),
-        nextStep: 'Keep the one that is in effect.',
-      });
-    }
-    given[setting.name] = number;
-  }
-  return { given, optionValues, others };
+function describeUnread(names: readonly string[]): IgnoredInput[] {
+  const harmlessBecause = 'only the time to detect a failure is simulated';
+  return names.length === 0 ? [] : [{ what: `${formatList(names)} had no effect`, harmlessBecause }];
+}
+
+function declineBroken(title: string, rules: readonly string[]): Adjustment<object> | undefined {
+  if (rules.length === 0) return undefined;
+  return {
+    remedy: text`Correct the timeouts, or let ${call('tune_timeouts')} choose them.`,
+    undecided: { reason: `There is no verdict, because the settings break a rule of ${title}. ${rules.join('. ')}.` },
+  };
 }
 
 /** Converts a duration such as `30s` to the unit of the option, which is milliseconds unless it has `unitMs`. */
@@ -129,7 +115,7 @@ function inUnitOf(option: Setting & { readonly unitMs?: number }, value: Setting
   return ms === undefined ? value : ms / (option.unitMs ?? 1);
 }
 
-function timedDetector(elections: Elections, fitted: FittedSettings): Detector {
+function timedDetector(elections: Detector, fitted: FittedSettings): TimedDetector {
   const timing = timingOf(elections, fitted);
   return {
     ...timing,
@@ -143,6 +129,6 @@ function withTimeouts(protocol: string, translated: SettingValues, others: Setti
   const own = Object.entries(others).filter(([name]) => name in translated);
   const settings = stringifySettings({ ...translated, ...Object.fromEntries(own) });
   const isConsistent =
-    own.length === 0 || attempt(() => configFrom(getProtocol(protocol), { nodes: DEFAULT_NODES, settings })).ok;
+    own.length === 0 || attempt(() => configFrom(getProtocol(protocol), { nodes: DEFAULT_NODE_COUNT, settings })).ok;
   return isConsistent ? { ...translated, ...others } : others;
 }

@@ -2,32 +2,29 @@
  * Translates a request about a product, its sites and outages into a request about a protocol, its nodes and faults.
  */
 
-import { resolveProduct, settingsOf } from '../../src/catalog/products/catalog.ts';
 import { nodesAtSites } from '../../src/catalog/products/nodes-at-sites.ts';
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
-import { isModeled } from '../../src/catalog/products/settings.ts';
+import type { DeployedProduct } from '../../src/deployment/deployment.ts';
+import { DEFAULT_NODE_COUNT } from '../../src/deployment/members.ts';
 import { getProtocol } from '../../src/engines/protocols/catalog.ts';
-import type { SettingValue } from '../../src/engines/protocols/settings.ts';
 import type { Sites } from '../../src/engines/simulator/latency/site-regions.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { invariant } from '../../src/kernel/invariant.ts';
 import { arg, call, text } from '../../src/kernel/text.ts';
 import type { NodeIndex } from '../../src/kernel/units.ts';
+import { assumedSize, simulationOf } from './product-model.ts';
+import { productTimeouts } from './product-timings.ts';
 import type { SimulationToolRequest } from './schema.ts';
 
 export function asProtocol(original: SimulationToolRequest): SimulationToolRequest {
   const input = { ...original, nodes: nodesAtSites(original.sites, original.nodes, 'nodes') };
-  return expandSites(input.system === undefined ? input : runAs(resolveProduct(input.system, 'replication'), input));
+  const { product } = input.deployment ?? {};
+  return expandSites(product === undefined ? input : runAs(product, input));
 }
 
-/** Settings may use either the product's names or the protocol's names. */
-function runAs(system: ProductFacet<'replication'>, input: SimulationToolRequest): SimulationToolRequest {
-  const nodes = input.nodes ?? input.given_states?.length;
-  const isProductSetting = ([name]: readonly [string, SettingValue]): boolean => isModeled(system, name);
-  const entries = Object.entries(input.settings);
-  const settings = settingsOf(system, Object.fromEntries(entries.filter(isProductSetting)));
-  const definition = system.simulation?.(settings, nodes ?? DEFAULT_NODES);
+function runAs(system: DeployedProduct, input: SimulationToolRequest): SimulationToolRequest {
+  const nodes = input.nodes ?? input.given_states?.length ?? assumedSize(system, input);
+  const definition = simulationOf(system, nodes);
   invariant(definition !== undefined, 'a product without a simulation is answered before any run');
   const { protocol } = definition;
   if (input.protocol !== undefined && getProtocol(input.protocol).name !== protocol) {
@@ -39,19 +36,19 @@ function runAs(system: ProductFacet<'replication'>, input: SimulationToolRequest
       nextStep: 'Omit protocol.',
     });
   }
-  if (nodes !== undefined) checkSize(system.title, protocol, nodes, input.sites === undefined ? 'nodes' : 'sites');
+  checkSize(system.title, protocol, nodes, input.sites === undefined ? 'nodes' : 'sites');
   return {
     ...input,
     protocol,
     nodes,
-    settings: { ...definition.settings, ...Object.fromEntries(entries.filter((each) => !isProductSetting(each))) },
+    settings: { ...definition.settings, ...(productTimeouts(input)?.settings ?? input.settings) },
   };
 }
 
 function checkSize(title: string, protocol: string, nodes: number, path: 'nodes' | 'sites'): void {
   const { min, max } = getProtocol(protocol).nodes;
   if (min <= nodes && nodes <= max) return;
-  const example = path === 'nodes' ? DEFAULT_NODES : { a: 1, b: 1, c: 1 };
+  const example = path === 'nodes' ? DEFAULT_NODE_COUNT : { a: 1, b: 1, c: 1 };
   fail('input/invalid', {
     message: `${title} is not simulated with ${plural(nodes, 'node')}`,
     path,
@@ -60,8 +57,6 @@ function checkSize(title: string, protocol: string, nodes: number, path: 'nodes'
     nextStep: text`Pass e.g. ${arg(path, example)}. ${call('analyze_quorum')} takes the whole cluster.`,
   });
 }
-
-export const DEFAULT_NODES = 3;
 
 /** Numbers the nodes in order: `{paris: 2, rome: 1}` gives n1 and n2, then n3. */
 export function nodesOfSites(sites: Sites): NodeIndex[][] {

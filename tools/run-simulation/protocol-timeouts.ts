@@ -4,7 +4,7 @@ import { CLOCK_MARGIN } from '../../src/engines/protocols/primary-backup/store.t
 import type { SettingValues } from '../../src/engines/protocols/settings.ts';
 
 /** A product's failure detector under the caller's settings. */
-export interface Detector {
+export interface TimedDetector {
   /** The product's settings, in its own units. */
   readonly values: ReadonlyMap<string, number>;
   readonly heartbeatMs: number;
@@ -16,7 +16,7 @@ export interface Detector {
 
 interface ProtocolTimeouts {
   /** `replication` has the protocol settings that follow from the product's replication settings. */
-  readonly settingsFor: (detector: Detector, replication: SettingValues) => SettingValues;
+  readonly settingsFor: (detector: TimedDetector, replication: SettingValues) => SettingValues;
   /** A setting that `settingsFor` always returns. */
   readonly mainSetting: string;
 }

@@ -38,8 +38,8 @@ test('the remedy for lost writes gives holds', async () => {
     if (remedy === undefined) continue;
     const { verdict, summary } = await resultWith(call, remedy);
     // PostgreSQL needs an operator after a crash, and its model is calibrated only for a single one.
-    const isUnmodeled = call.system === 'postgresql' && call.scenario === 'coordinator-crash';
-    expect.soft(verdict, `${JSON.stringify([call, remedy])}: ${summary}`).toBe(isUnmodeled ? 'unknown' : 'holds');
+    const lacksDetector = call.system === 'postgresql' && call.scenario === 'coordinator-crash';
+    expect.soft(verdict, `${JSON.stringify([call, remedy])}: ${summary}`).toBe(lacksDetector ? 'unknown' : 'holds');
     remedied.add(call.system);
   }
   expect(remedied).toEqual(new Set(['kafka', 'mongodb', 'patroni', 'postgresql', 'redpanda']));

@@ -59,7 +59,7 @@ export function simulationRequestFrom(raw: SimulationToolRequest): SimulationReq
       ? {}
       : { given: givenStatesFrom(input.given_states, nodeNames(definition, input, nodes)) }),
   };
-  return withRunLength(request, input.system !== undefined);
+  return withRunLength(request, input.deployment !== undefined);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Maps an informal scenario to a named one or to a crash fault, and refuses a name with several faults. */
 
-import { CALIBRATIONS, type Calibration } from '../../src/catalog/products/calibration.ts';
-import { findProduct } from '../../src/catalog/products/catalog.ts';
+import type { Calibration } from '../../src/catalog/products/calibration.ts';
+import { calibrationOf } from '../../src/deployment/detector.ts';
 import { declaredOrList, LIST } from '../../src/engines/protocols/names.ts';
 import { SCENARIOS } from '../../src/engines/simulator/faults/scenarios.ts';
 import { type PreparedSimulation, prepare } from '../../src/engines/simulator/prepare.ts';
@@ -26,7 +26,6 @@ import {
   scenarioReadings,
 } from './scenario-readings.ts';
 import { SIMULATED_NODES_MAX, type SimulationToolRequest } from './schema.ts';
-import { isUnsimulated } from './unsimulated.ts';
 
 type Adjusted = Adjustment<SimulationToolRequest> | undefined;
 
@@ -43,17 +42,17 @@ const saysRestart = (name: string): boolean =>
 
 /** A name without any reading stays as it is, and fails later with the list of scenarios. */
 export function resolveScenario(request: SimulationToolRequest): Adjusted {
-  const { scenario, system } = request;
+  const { scenario, deployment } = request;
   const names = ['swarm', LIST, ...SCENARIOS.map((each) => each.name)];
   const name = slugify(declaredOrList(scenario, names));
-  const calibration = CALIBRATIONS[findProduct(system ?? '', 'replication')?.id ?? ''];
+  const calibration = calibrationOf(deployment?.product?.detector);
   if (calibration !== undefined && (name === 'rolling-restart' || name === 'switchover'))
     return plannedScenario(name, calibration, request);
   if (names.includes(name)) return name === scenario ? undefined : { change: { scenario: name } };
-  if (DISK_FAULT.test(name) || isUnsimulated(request)) return undefined;
+  if (DISK_FAULT.test(name)) return undefined;
   if (COORDINATOR.test(name)) return refuseCoordinatorFault(request, name);
   if (SITE.test(name)) return siteScenario(request, name);
-  if (system !== undefined && mayBeCleanRestart(name))
+  if (deployment !== undefined && mayBeCleanRestart(name))
     // Without a calibration, there is no verdict, whichever nodes restart.
     return calibration === undefined
       ? { change: { scenario: 'rolling-restart' } }

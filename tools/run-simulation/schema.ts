@@ -1,7 +1,7 @@
 /** The input and output schemas of `run_simulation`. */
 
 import * as z from 'zod';
-import type { OutageRange } from '../../src/catalog/products/leader-outage.ts';
+import type { Deployment } from '../../src/deployment/deployment.ts';
 import type { Answered, Verdict, WithVerdict } from '../../src/kernel/verdict.ts';
 import {
   adviceFields,
@@ -16,7 +16,13 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { omittedIfEmpty } from '../../src/runtime/schemas/omitted-if-empty.ts';
 import { outageSchema, writeOutageSchema } from '../../src/runtime/schemas/outage.ts';
-import { downField, productSettingsSchema, sitesField, systemField } from '../../src/runtime/schemas/system.ts';
+import {
+  deploymentField,
+  downField,
+  productSettingsSchema,
+  sitesField,
+  systemField,
+} from '../../src/runtime/schemas/system.ts';
 import { listedAs, terse } from '../../src/runtime/schemas/unlisted.ts';
 
 export const SIMULATED_NODES_MAX = 50;
@@ -291,6 +297,7 @@ export const simulationReportSchema = z.object({
     .optional()
     .describe('The write outage of each fault, worst first, with its median and range. Absent for random faults.'),
   write_outage: writeOutageSchema.optional(),
+  deployment: deploymentField,
   calibrated_on: z
     .string()
     .optional()
@@ -389,17 +396,15 @@ export const simulationResultSchema = z.object({
 
 export type SimulationResult = z.output<typeof simulationResultSchema>;
 export type SimulationNames = Answered<Pick<z.input<typeof simulationResultSchema>, 'names'>>;
-export type SimulationToolRequest = z.output<typeof simulationRequestSchema> & {
-  /** Set by an input rule: the decisive settings that the given configuration lacks, such as `acks`. */
-  readonly missingSettings?: readonly string[];
-  /** Set by an input rule: the failover that the product's timeouts allow, with a killed or a frozen leader. */
-  readonly failover?: OutageRange;
+export type SimulationArguments = z.output<typeof simulationRequestSchema>;
+/** After the input rules, `settings` has only those of the protocol, and `nodes` and `sites` are the simulated group. */
+export type SimulationToolRequest = Omit<SimulationArguments, 'system'> & {
+  /** The whole cluster, if the request names a product. */
+  readonly deployment?: Deployment;
   /** Set by an input rule: the other named scenarios that the given name can mean. */
   readonly otherScenarios?: readonly string[];
   /** Set by an input rule: the given name does not say that the crashed nodes return. */
   readonly isRestartAssumed?: boolean;
-  /** Set by an input rule: the whole cluster, if `nodes` and `sites` have become the replicas of one partition. */
-  readonly wholeCluster?: { readonly nodes: number; readonly sites: Readonly<Record<string, number>> | undefined };
 };
 /** A decline has no figures. */
 export type SimulationDecline = Verdict & Partial<Omit<SimulationReport, keyof Verdict>>;

@@ -1,17 +1,16 @@
 /** The loss of a whole site: which site a scenario means, and what the product's voting rules say of it. */
-import { findProduct } from '../../src/catalog/products/catalog.ts';
 import { coordinatorDelayMs } from '../../src/catalog/products/leader-outage.ts';
-import { splitSettings } from '../../src/catalog/products/settings.ts';
+import type { DeploymentAnalysis } from '../../src/deployment/survival/analysis.ts';
 import { regionRttMs } from '../../src/engines/simulator/latency/region-rtt.ts';
-import { attempt, fail } from '../../src/kernel/failure.ts';
+import type { SimulationRequest } from '../../src/engines/simulator/request.ts';
+import { fail } from '../../src/kernel/failure.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { analyzeDeployment, type DeploymentAnalysis } from '../analyze-quorum/deployment.ts';
 import type { Findings, SiteLoss } from './findings.ts';
 import { DOWN } from './product.ts';
+import { analyzeCrashes } from './product-model.ts';
 import type { SimulationToolRequest } from './schema.ts';
-import { isUnsimulated } from './unsimulated.ts';
 
 const SCENARIO = 'site-down';
 const CRASH_MS = 2000;
@@ -19,7 +18,7 @@ const CRASH_MS = 2000;
 /** The scenario takes the site of the leader, unless the loss of another one stops the cluster. */
 export function resolveSiteLoss(request: SimulationToolRequest): Adjustment<SimulationToolRequest> | undefined {
   const { scenario, sites = {}, faults = [], replay } = request;
-  if (scenario !== SCENARIO || replay !== undefined || isUnsimulated(request)) return undefined;
+  if (scenario !== SCENARIO || replay !== undefined) return undefined;
   if (Object.keys(sites).length < 2)
     fail('input/missing', {
       message: 'the loss of a site needs the number of nodes at each site',
@@ -44,7 +43,8 @@ interface LostSite {
 
 /** Undefined unless the only fault stops or isolates one whole site. */
 export function lostSiteOf(request: SimulationToolRequest): LostSite | undefined {
-  const { scenario, sites = {}, down, faults = [], replay } = { ...request, ...request.wholeCluster };
+  const { scenario, down, faults = [], replay } = request;
+  const { sites = {} } = request.deployment ?? request;
   const [fault, ...others] = [...(down?.length ? [{ ...DOWN, nodes: down }] : []), ...faults];
   if (Object.keys(sites).length < 2 || replay !== undefined || others.length > 0) return undefined;
   if (fault === undefined) return scenario === SCENARIO ? { kind: 'pause' } : undefined;
@@ -76,22 +76,18 @@ export function siteLossOf(request: SimulationToolRequest): SiteLoss | undefined
   };
 }
 
-function analyzeLoss(request: SimulationToolRequest, site: string): DeploymentAnalysis | undefined {
-  const { system = '', sites } = { ...request, ...request.wholeCluster };
-  const product = findProduct(system, 'replication');
-  if (product === undefined) return undefined;
-  const { modeled: settings } = splitSettings(product, request.settings);
-  const analysis = attempt(() =>
-    analyzeDeployment({ problem_type: 'replication', system, sites, settings, down: [site] }),
-  );
-  return analysis.ok ? analysis.value : undefined;
+function analyzeLoss({ deployment }: SimulationToolRequest, site: string): DeploymentAnalysis | undefined {
+  const analysis = deployment?.product && analyzeCrashes(deployment.product, { sites: deployment.sites }, [site]);
+  return analysis?.ok === true ? analysis.value : undefined;
 }
 
 /** The simulated coordinator never fails, but the real one can have its leader at the lost site. */
 export function describeCoordinatorLoss({ siteLoss, calibration, prepared }: Findings): string | undefined {
   if (siteLoss === undefined || siteLoss.isFatal || calibration?.coordinator === undefined) return undefined;
-  const { regions, dataset, oneWayMs } = prepared.request.network;
-  const roundTripsMs = regions.flatMap((from) => regions.map((to) => regionRttMs(dataset, from, to)));
-  const delayMs = coordinatorDelayMs(calibration, Math.max(2 * oneWayMs, ...roundTripsMs));
+  const delayMs = coordinatorDelayMs(calibration, longestRoundTripMs(prepared.request.network));
   return `If ${calibration.coordinator.leader} is at that site too, add up to ${formatSeconds(delayMs / 1000)}.`;
+}
+
+export function longestRoundTripMs({ regions, dataset, oneWayMs }: SimulationRequest['network']): number {
+  return Math.max(2 * oneWayMs, ...regions.flatMap((from) => regions.map((to) => regionRttMs(dataset, from, to))));
 }

@@ -8,7 +8,7 @@ import { SIMULATION_INPUT_RULES } from './input-rules.ts';
 import { simulationNames } from './names.ts';
 import { simulateEachReading } from './other-scenarios.ts';
 import { simulationRequestSchema, simulationResultSchema } from './schema.ts';
-import { unsimulatedReport } from './unsimulated.ts';
+import { declinedFields } from './unsimulated.ts';
 
 export const runSimulation = defineTool({
   name: 'run_simulation',
@@ -89,8 +89,8 @@ export const runSimulation = defineTool({
   ],
   part: (part, { budget }) => simulatePart(part, budget),
   inputRules: [respellProtocol, ...SIMULATION_INPUT_RULES],
-  run: (request, context) =>
-    simulationNames(request) ?? unsimulatedReport(request) ?? simulateEachReading(request, context),
+  declinedFields,
+  run: (request, context) => simulationNames(request) ?? simulateEachReading(request, context),
   ignored: ignoredBySimulation,
   brief: briefSimulation,
 });

@@ -1,26 +1,19 @@
 /** Answers for a system that the simulator does not model, with the facts that other tools have about it. */
 
-import { findProduct, findTimeoutGuide, isUnmodeledProduct } from '../../src/catalog/products/catalog.ts';
-import { readProductSettings, splitSettings } from '../../src/catalog/products/settings.ts';
+import { findBaseProduct, findTimeoutGuide } from '../../src/catalog/products/catalog.ts';
+import { productArguments } from '../../src/deployment/deployment.ts';
+import { findDetector } from '../../src/deployment/detector.ts';
+import { hasPlainMembers, requirePlainMembers } from '../../src/deployment/members.ts';
+import { unmodeledName } from '../../src/deployment/read-product.ts';
 import { defaultSettings } from '../../src/engines/elections/fitted-settings.ts';
 import { type Additions, mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { attempt } from '../../src/kernel/failure.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import { arg, call, type Text, text } from '../../src/kernel/text.ts';
-import { declined } from '../../src/kernel/verdict.ts';
-import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
-import { baseOfVariant, isOutsideModel } from '../analyze-quorum/product-rules.ts';
-import { findModel } from '../tune-timeouts/scope.ts';
-import type { SimulationDecline, SimulationToolRequest } from './schema.ts';
-
-/** False for a misspelled name, which gets an error with a suggestion. */
-export function isUnsimulated({ system, replay }: SimulationToolRequest): boolean {
-  if (system === undefined || replay !== undefined) return false;
-  const product = findProduct(system, 'replication');
-  return product === undefined ? isUnmodeledProduct(system, 'replication') : product.simulation === undefined;
-}
+import { analyzeCrashes } from './product-model.ts';
+import type { SimulationArguments, SimulationDecline, SimulationToolRequest } from './schema.ts';
 
 const UNKNOWN_PRODUCT: Additions = {
   remedy:
@@ -31,70 +24,64 @@ const UNKNOWN_PRODUCT: Additions = {
   ],
 };
 
-/** The result if the simulator has no model of the system; otherwise undefined. */
-export function unsimulatedReport(request: SimulationToolRequest): SimulationDecline | undefined {
-  const { system, nodes, sites, down, settings } = request;
-  if (system === undefined || !isUnsimulated(request)) return undefined;
-  const isOutside = isOutsideModel(system);
-  const verdict = declined(
-    {
-      outcome: `${system} is not modeled by the simulator, so nothing was run and there is no verdict.`,
-      ...mergeAdditions(isOutside ? UNKNOWN_PRODUCT : {}, describeKnownBehavior(request, nodes), closestModel(system)),
-    },
-    'sampled',
-  );
-  if (isOutside || hasInvalidSettings(request)) return verdict;
-  const hasSettings = Object.keys(settings).length > 0;
-  const input = { system, ...defined({ node_count: nodes, sites, down }), ...(hasSettings && { settings }) };
-  return {
-    ...verdict,
-    next_calls: [{ purpose: 'Find the failures that it tolerates', tool: 'analyze_quorum', arguments: input }],
-  };
+function decline(system: string, ...notes: readonly Additions[]): Adjustment<object> {
+  const reason = `${system} is not modeled by the simulator, so nothing was run and there is no verdict.`;
+  return { ...mergeAdditions(...notes), undecided: { reason } };
 }
 
-function hasInvalidSettings({ system = '', settings }: SimulationToolRequest): boolean {
-  const product = findProduct(system, 'replication');
-  return (
-    product !== undefined && !attempt(() => readProductSettings(product, splitSettings(product, settings).modeled)).ok
-  );
+export function declineUnknownProduct(request: SimulationArguments): Adjustment<object> | undefined {
+  const system = unmodeledName(request);
+  if (system === undefined) return undefined;
+  const base = findBaseProduct(system, 'replication');
+  const nextSteps = [base?.simulation && text`For plain ${base.title}, pass ${arg('system', base.id)}.`];
+  return decline(system, UNKNOWN_PRODUCT, describeTimeouts(system), { nextSteps });
 }
 
-/** Names the model that the caller can ask for, whose figures are not those of the system. */
-function closestModel(system: string): Additions {
-  const base = baseOfVariant(system);
-  if (base?.simulation !== undefined)
-    return { nextSteps: [text`For plain ${base.title}, pass ${arg('system', base.id)}.`] };
-  const protocol = findProduct(system, 'replication')?.protocol;
-  if (protocol === undefined) return {};
-  return {
-    nextSteps: [
-      text`For one group of the textbook protocol, replace ${arg('system')} with ${arg('protocol', protocol)}.`,
-    ],
-  };
+export function declineUnsimulatedProduct(request: SimulationToolRequest): Adjustment<object> | undefined {
+  const { deployment = {}, nodes } = request;
+  const { product } = deployment;
+  if (product === undefined) return undefined;
+  if (product.simulation !== undefined) return requirePlainMembers(deployment, 'the simulation');
+  const { name, protocol } = product;
+  const textbook =
+    protocol &&
+    text`For one group of the textbook protocol, replace ${arg('system')} with ${arg('protocol', protocol)}.`;
+  return decline(name, { conditions: describeKnownOutage(request, nodes) }, describeTimeouts(name), {
+    nextSteps: [textbook],
+  });
 }
 
-/** The conclusions from the product's voting rules and documented timeouts, without a simulation. */
-function describeKnownBehavior(request: SimulationToolRequest, nodes: number | undefined): Additions {
-  return mergeAdditions({ conditions: describeOutage(request, nodes) }, describeTimeouts(request.system ?? ''));
+/** The voting rules of a product answer a part of what the simulator declines. */
+export function declinedFields({
+  deployment = {},
+  nodes,
+  sites,
+  down,
+}: SimulationToolRequest): Pick<SimulationDecline, 'next_calls'> {
+  const { product } = deployment;
+  if (product === undefined || (product.simulation && hasPlainMembers(deployment))) return {};
+  const layout =
+    deployment.nodes === undefined || sites !== undefined
+      ? { node_count: nodes, sites }
+      : { nodes: deployment.nodes.map((node) => defined(node)) };
+  const input = { ...productArguments(product), ...defined({ ...layout, down }) };
+  return { next_calls: [{ purpose: 'Find the failures that it tolerates', tool: 'analyze_quorum', arguments: input }] };
 }
 
 /** A product with many replica groups can stop although one group on all of its nodes continues. */
-export function describeOutage(request: SimulationToolRequest, nodes: number | undefined): Text[] {
-  const { system = '', sites, down } = request;
-  const product = findProduct(system, 'replication');
-  if (product === undefined) return [];
-  const { modeled: settings } = splitSettings(product, request.settings);
-  const analysis = attempt(() =>
-    analyzeDeployment({ problem_type: 'replication', system, nodes, sites, down, settings }),
-  );
-  const { sentences = [], scope } = (analysis.ok ? analysis.value : undefined) ?? {};
-  const [first, ...others] = sentences;
-  return first === undefined ? [] : present([text`In ${system}: ${first}`, ...others, scope]);
+export function describeKnownOutage(
+  { deployment, sites, down }: SimulationToolRequest,
+  nodes: number | undefined,
+): Text[] {
+  const { product, nodes: listed } = deployment ?? {};
+  const analysis = product && analyzeCrashes(product, { nodes: listed, node_count: nodes, sites }, down);
+  const { sentences: [first, ...others] = [], scope } = analysis?.ok === true ? analysis.value : {};
+  return first === undefined ? [] : present([text`In ${product?.name ?? ''}: ${first}`, ...others, scope]);
 }
 
 /** The documented timeouts, which are facts and need no calibration. */
 function describeTimeouts(system: string): Additions {
-  const model = findModel(system);
+  const model = findDetector(system);
   const guide = findTimeoutGuide(system);
   if (model === undefined) return { conditions: [guide?.fact.text] };
   const defaults = defaultSettings(model);

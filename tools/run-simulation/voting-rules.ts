@@ -3,15 +3,14 @@
  * with an ideal coordinator, so it can continue where the product stops.
  */
 
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import type { SimulationModel } from '../../src/catalog/products/replication.ts';
+import type { DeployedProduct } from '../../src/deployment/deployment.ts';
 import type { Fault } from '../../src/engines/protocols/kit/fault.ts';
 import { countOf, mostCrashed } from '../../src/engines/simulator/faults/fault-traits.ts';
-import { attempt } from '../../src/kernel/failure.ts';
 import { plural, toSentence } from '../../src/kernel/format.ts';
 import { arg, call, text } from '../../src/kernel/text.ts';
-import { analyzeDeployment } from '../analyze-quorum/deployment.ts';
 import { type Findings, NO_GAPS, type ProductGaps } from './findings.ts';
+import { analyzeCrashes } from './product-model.ts';
 import type { SimulationToolRequest } from './schema.ts';
 import { requestedFaults } from './verdict.ts';
 
@@ -20,8 +19,8 @@ const WITHOUT_MAJORITY = ['primary-backup', 'isr-log', 'dynamo'];
 
 export function checkCrashes(
   { prepared, runs }: Findings,
-  { id: system, title }: ProductFacet<'replication'>,
-  { nodes: givenNodes, sites, down, settings, faults }: SimulationToolRequest,
+  product: DeployedProduct,
+  { nodes: givenNodes, sites, down, faults }: SimulationToolRequest,
   isCalibrated: boolean,
 ): ProductGaps {
   const { nodes, protocol } = prepared.request;
@@ -30,10 +29,11 @@ export function checkCrashes(
   const count = Math.min(nodes, countOf(crashed, nodes));
   // The product's tolerance is that of the worst case, which a lone follower is not.
   if (count === 0 || (!hasMajority && crashed.join() === 'follower')) return NO_GAPS;
-  const problem = { problem_type: 'replication', system, nodes, sites, settings } as const;
+  const { title } = product;
+  const layout = { node_count: nodes, sites };
   // `down` may name a role, which only the simulator resolves.
-  const exact = attempt(() => analyzeDeployment(faults === undefined ? { ...problem, down } : problem));
-  const analysis = exact.ok ? exact : attempt(() => analyzeDeployment(problem));
+  const exact = analyzeCrashes(product, layout, faults === undefined ? down : undefined);
+  const analysis = exact.ok ? exact : analyzeCrashes(product, layout);
   if (!analysis.ok) {
     const reason =
       (givenNodes ?? sites) === undefined
@@ -41,7 +41,7 @@ export function checkCrashes(
         : analysis.failure.message;
     return { unmodeled: [text`The crashes were not checked against ${title}: ${reason}.`] };
   }
-  const { failuresSurvived = count, isWritable, scope, sentences = [] } = analysis.value ?? {};
+  const { failuresSurvived = count, isWritable, scope, sentences } = analysis.value;
   const conditions = [scope];
   if (isWritable !== undefined) {
     const outage = sentences.slice(0, 1).map((sentence) => text`In ${title}: ${sentence}`);

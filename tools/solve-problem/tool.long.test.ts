@@ -1,12 +1,16 @@
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../src/kernel/budget.ts';
 import { attempt } from '../../src/kernel/failure.ts';
-import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
-import { problemSchema } from '../../src/runtime/schemas/problem.ts';
+import { applyInputRules } from '../../src/kernel/input-rules.ts';
+import { type DistributedProblem, problemSchema } from '../../src/runtime/schemas/problem.ts';
 import { proposedSolutionSchema, solutionSchema } from '../../src/runtime/schemas/solution.ts';
+import { PROBLEM_RULES } from '../design/read-problem.ts';
 import { reviewSolution } from '../design/review.ts';
-import { solve as solveWith } from '../design/solve.ts';
+import { solve as solveRead } from '../design/solve.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
+
+const solveWith = (problem: DistributedProblem, context: Parameters<typeof solveRead>[1]) =>
+  solveRead(applyInputRules(problem, PROBLEM_RULES).input, context);
 
 const solve = (problem: DistributedProblem, steps = 1_000_000_000) => solveWith(problem, contextOf(steps)).solution;
 
@@ -196,7 +200,13 @@ test('two Patroni nodes survive a failure only with an external DCS', async () =
   const problem = { problem_type: 'replication', system: 'patroni', nodes: 2, failure_tolerance: 1 };
   expect((await resultOf({ ...problem, settings: { dcs: 'external' } })).summary).toContain('after 1 node failure.');
   expect((await resultOf({ ...problem, system: 'Patroni on Kubernetes' })).summary).toContain('after 1 node failure.');
-  expect(await failureOf(problem)).toMatchObject({ code: 'solution/infeasible' });
+  expect(await resultOf(problem)).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('where the DCS'),
+  });
+  expect(await failureOf({ ...problem, settings: { dcs: 'colocated' } })).toMatchObject({
+    code: 'solution/infeasible',
+  });
 });
 
 test('the quorums of Cassandra count the replicas of a key, not the nodes', async () => {

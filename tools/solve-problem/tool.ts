@@ -1,4 +1,7 @@
 import * as z from 'zod';
+import { flagInvalidTimers } from '../../src/deployment/failover.ts';
+import { drawCluster } from '../../src/deployment/picture/draw-cluster.ts';
+import { unmodeledName } from '../../src/deployment/read-product.ts';
 import { addToAnswer, minor } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { arg, text } from '../../src/kernel/text.ts';
@@ -11,20 +14,14 @@ import { responseFormatField } from '../../src/runtime/schemas/common-fields.ts'
 import { problemFields } from '../../src/runtime/schemas/problem.ts';
 import { solutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { unlisted } from '../../src/runtime/schemas/unlisted.ts';
-import { drawCluster } from '../analyze-quorum/picture/draw-cluster.ts';
-import { asArguments, DEPLOYMENT_RULES, type Deployment } from '../design/product/deployment-rules.ts';
+import type { Problem } from '../design/problem.ts';
 import { declinedSolution } from '../design/product/product-solution.ts';
+import { PROBLEM_RULES } from '../design/read-problem.ts';
 import { briefSolution } from '../design/solution/brief-solution.ts';
 import { designDiagram } from '../design/solution/design-diagram.ts';
 import { handoffOf } from '../design/solution/follow-up.ts';
 import { solve } from '../design/solve.ts';
 import { startingSpecification } from '../design/starting-specification/starting-design.ts';
-import {
-  completeRedisCluster,
-  declineUnmodeledProduct,
-  omitProtocolName,
-  partitionRedisAsCluster,
-} from './input-rules.ts';
 
 const input = z.strictObject({
   ...problemFields,
@@ -87,26 +84,21 @@ export const solveProblem = defineTool({
       fails: 'solution/infeasible',
     },
   ],
-  inputRules: [
-    omitProtocolName,
-    declineUnmodeledProduct,
-    partitionRedisAsCluster,
-    ...DEPLOYMENT_RULES,
-    completeRedisCluster,
-  ],
-  declinedFields: ({ system = '', otherSettings }: Deployment) =>
-    declinedSolution(otherSettings === undefined ? system : `${system} with these settings`),
+  inputRules: [...PROBLEM_RULES, ({ product }: Problem) => product && flagInvalidTimers(product)],
+  declinedFields: (problem) => declinedSolution(unmodeledName(problem) ?? `${problem.system} with these settings`),
   run: async (request, { budget, progress, runs, isUndecided }) => {
-    const { response_format: format, include, ...problem } = request;
+    const { response_format: format, include, ...read } = request;
+    const problem: Problem = read;
     const { solution, answer, shortfall, design, findings, plan, deployment } = solve(problem, { budget, progress });
-    const reproduce = reproduceCommand('solve_problem', { ...asArguments(problem), ...defined({ include }) });
+    const reproduce = reproduceCommand('solve_problem', defined({ ...z.object(problemFields).parse(read), include }));
     const content = { tool: 'solve_problem', reproduce, parts: { ...findings } };
     const stored = await trySaveRun(runs, content, 'the explorations and simulations behind the evidence');
     const result = stored.run === undefined ? solution : withRun(solution, stored.run.id);
     const handoff = handoffOf(problem, result, reproduce);
     const isRequested = include?.includes('specification') === true;
     const specification = isRequested && design !== undefined ? startingSpecification(deployment, design) : undefined;
-    const omission = isRequested && design === undefined ? `There is no TLA+ specification of ${problem.system}.` : '';
+    const omission =
+      isRequested && design === undefined ? `There is no TLA+ specification of ${problem.product?.name}.` : '';
     const { summary: _summary, assumptions: _assumptions, next_steps: _nextSteps, ...fields } = result;
     const nextSteps = [
       stored.run === undefined ? minor(stored.notice) : undefined,

@@ -4,10 +4,14 @@
  */
 
 import { reference } from '../../src/catalog/knowledge/bibliography.ts';
-import { CALIBRATIONS, calibratedProductOf } from '../../src/catalog/products/calibration.ts';
-import { findProduct, resolveProduct } from '../../src/catalog/products/catalog.ts';
-import { failoverRange } from '../../src/catalog/products/leader-outage.ts';
+import { resolveProduct } from '../../src/catalog/products/catalog.ts';
 import type { ProductFacet } from '../../src/catalog/products/product.ts';
+import { type Detector, productArguments } from '../../src/deployment/deployment.ts';
+import { calibrationOf, lacksDetector } from '../../src/deployment/detector.ts';
+import { failoverOf, failoverWith, P99_TO_MEDIAN } from '../../src/deployment/failover.ts';
+import { lostWritesOf, mayNotResume } from '../../src/deployment/leader-loss.ts';
+import { deploymentReport } from '../../src/deployment/report.ts';
+import { ruleText, timerValues, withTimers } from '../../src/deployment/timers.ts';
 import { outageRetryCalls, writeOutage } from '../../src/deployment/write-outage.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import type { TimedWindow } from '../../src/engines/elections/failover-window.ts';
@@ -41,14 +45,11 @@ import { timeFailover, WRITE_P99_MS_ASSUMED } from './failover.ts';
 import { type CheckedTimeout, isRejected, isViolated, judgeRecommendation, judgeTimeout } from './judge-timeout.ts';
 import { interpretPause } from './pause.ts';
 import { belowDefaultNotes, type Recommendation, recommendationFor, UNMEASURED_NOTE } from './recommendation.ts';
-import type { TimeoutReport, TimeoutRequest, UnmodeledReport } from './schema.ts';
-import { findModel, isUnmodeled, otherTimeoutCalls } from './scope.ts';
-import { settingValuesOf } from './settings.ts';
+import { OTHER_FORMS, type TimeoutReport, type TimeoutRequest, type UnmodeledReport } from './schema.ts';
+import { otherTimeoutCalls } from './scope.ts';
 import { unmodeledReport } from './unmodeled.ts';
-import { judgeDifference, networkWarnings, ruleText, timeoutWarnings, unfinishedElectionWarnings } from './warnings.ts';
+import { judgeDifference, networkWarnings, timeoutWarnings, unfinishedElectionWarnings } from './warnings.ts';
 
-/** Default ratio of p99 to median, typical of a quiet local network. */
-const P99_TO_MEDIAN = 2;
 const ACCRUAL_THRESHOLD = 8;
 
 type Context = Pick<ToolContext, 'budget' | 'providedArguments' | 'isUndecided'>;
@@ -57,8 +58,8 @@ export function handleTuneTimeouts(
   request: TimeoutRequest,
   context: Context,
 ): WithOptionalVerdict<TimeoutReport> | WithOptionalVerdict<UnmodeledReport> {
-  if (isUnmodeled(request.system)) return unmodeledReport(request, tripsOf(request));
-  const system = findModel(request.system) ?? resolveProduct(request.system, 'elections');
+  if (lacksDetector(request.system)) return unmodeledReport(request, tripsOf(request));
+  const system = request.detector ?? resolveProduct(request.system, 'elections');
   return modeledReport(system, request, context);
 }
 
@@ -93,13 +94,17 @@ function modeledReport(
   const difference = judgeDifference(request, tuned);
   const answer = answerOf({ system, request, tuned, trips, failover, pauseNote, hasMedian, ...judged });
   const shortfall = isUndecided ? 'unknown' : judged.isViolated ? 'violated' : undefined;
-  const outage = outageOf(system, tuned, trips);
+  const outage = stopsWrites(system, request) ? outageOf(system, tuned, trips, request) : undefined;
   const report = {
     ...withShortfall(answer, shortfall, { basis: 'sampled', exercised: { timeouts: 1 } }),
     recommended: recommendedRow(system, recommendation),
     config: { file: system.config.file, content: configOf(system, recommendation.timeouts) + configLine },
     failover_ms: failover.percentiles,
-    write_outage: outage,
+    ...defined({
+      write_outage: outage,
+      deployment:
+        request.deployment && deploymentReport(request.deployment, nodes, Object.fromEntries(tuned.settings.values)),
+    }),
     failover_windows: failover.windows.map(windowRow),
     ...defined({ split_vote_rate: splitRate === undefined ? undefined : rounded(splitRate) }),
     false_election_rate: falseRate < NEGLIGIBLE_PER_DAY ? 0 : Number(falseRate.toPrecision(2)),
@@ -127,7 +132,7 @@ function modeledReport(
     next_calls: [
       ...otherTimeoutCalls(system.id),
       ...simulationCalls(system, request, recommendation, isNetworkMeasured ? trips : undefined),
-      ...outageRetryCalls(outage, failover.percentiles.max),
+      ...(outage === undefined ? [] : outageRetryCalls(outage, failover.percentiles.max)),
     ],
   };
   const details = assumptionsOf(system, request, trips);
@@ -140,14 +145,43 @@ function modeledReport(
 }
 
 /** The timeouts do not decide whether writes are lost. */
-function outageOf(system: ProductFacet<'elections'>, { settings }: TunedTimeouts, trips: RoundTrips): WriteOutage {
-  const calibration = CALIBRATIONS[calibratedProductOf(system.id) ?? ''];
-  const range = failoverRange(system, settings, trips.medianMs, calibration);
-  return writeOutage({ range, lostWrites: 'unknown', calibration, roundTripMs: trips.medianMs });
+/** False for the timeout of a client, of a component or of a store without a leader. */
+function stopsWrites({ title, election }: Detector, { deployment }: TimeoutRequest): boolean {
+  const { product } = deployment ?? {};
+  if (product === undefined) return election !== undefined;
+  return failoverOf(product, 0)?.detector.title === title;
+}
+
+function outageOf(
+  system: ProductFacet<'elections'>,
+  { settings }: TunedTimeouts,
+  trips: RoundTrips,
+  { deployment = {} }: TimeoutRequest,
+): WriteOutage {
+  const range = failoverWith(system, settings, trips.medianMs);
+  return writeOutage({
+    range: mayNotResume(deployment) ? undefined : range,
+    lostWrites: lostWritesOf(deployment),
+    calibration: range.calibration,
+    roundTripMs: trips.medianMs,
+  });
+}
+
+/** Returns a value for every timer, or undefined if the request has no settings. */
+function settingValuesOf(system: Detector, request: TimeoutRequest): Record<string, number> | undefined {
+  if (request.settings === undefined) return undefined;
+  const other = OTHER_FORMS.find((name) => request[name] !== undefined);
+  if (other === undefined) return timerValues(system, request.settings);
+  return fail('input/conflict', {
+    message: 'election timeouts are specified twice',
+    path: other,
+    expected: `either settings or ${other}`,
+    nextStep: text`Omit ${arg(other)}.`,
+  });
 }
 
 function premisesOf(system: ProductFacet<'elections'>): Fact[] {
-  const calibration = CALIBRATIONS[calibratedProductOf(system.id) ?? ''];
+  const calibration = calibrationOf(system);
   const { title, source, settings, rules, facts = [] } = system;
   const values = formatList(settings.map(({ name, defaultValue }) => `${name}=${defaultValue}`));
   return [
@@ -340,26 +374,23 @@ function nextStepsOf({ rtt_p99_ms: p99Ms, rtt_samples_ms: samplesMs }: TimeoutRe
 }
 
 function simulationCalls(
-  { id, election }: ProductFacet<'elections'>,
-  { system: given, nodes }: TimeoutRequest,
+  detector: Detector,
+  { deployment, nodes }: TimeoutRequest,
   { timeouts }: Recommendation,
   trips: RoundTrips | undefined,
 ): NextCall[] {
   const cluster = { nodes, ...(trips && { network: { one_way_ms: rounded(trips.medianMs / 2) } }) };
-  const product = calibratedProductOf(id);
-  if (product !== undefined) {
-    // The caller's name can include a release.
-    const system = findProduct(given, 'replication')?.id === product ? given : product;
+  const product = deployment?.product;
+  if (product !== undefined && calibrationOf(detector) !== undefined) {
     const input = {
-      system,
-      settings: Object.fromEntries(timeouts.settings.values),
+      ...productArguments(withTimers(product, Object.fromEntries(timeouts.settings.values))),
       scenario: 'split-brain',
       ...cluster,
     };
     return [{ purpose: 'The write outage if the leader is isolated', tool: 'run_simulation', arguments: input }];
   }
   const purpose = 'The effect of a Raft failover on clients';
-  return election === undefined
+  return detector.election === undefined
     ? []
     : [{ purpose, tool: 'run_simulation', arguments: { protocol: 'raft', ...cluster } }];
 }

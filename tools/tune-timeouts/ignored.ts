@@ -5,14 +5,12 @@
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import { configuredTimeoutMs, type TunedTimeouts } from '../../src/engines/elections/tune.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
-import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
-import { ignoredWhen } from '../../src/kernel/ignored-arguments.ts';
+import { type IgnoredArgument, ignoredWhen } from '../../src/kernel/ignored-arguments.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
 import type { TimeoutRequest } from './schema.ts';
-import { findModel } from './scope.ts';
 
 export function ignoredTimeoutArguments(request: TimeoutRequest): IgnoredArgument[] {
-  const model = findModel(request.system);
+  const model = request.detector;
   if (model === undefined) {
     const unused = ['settings', 'nodes', 'election_timeout_max_ms', 'node_timeouts_ms', 'clock_drift_ppm', 'charts'];
     return ignoredWhen(true, unused, 'the elections of this system are not modeled');

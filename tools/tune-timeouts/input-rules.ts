@@ -1,26 +1,42 @@
 /** Adjusts requests that lack a measurement, or whose product, cluster size or timeout cannot be tuned. */
 
+import { findProduct, productsNamedIn } from '../../src/catalog/products/catalog.ts';
+import type { Topic } from '../../src/catalog/products/configuration.ts';
+import { outageTopics } from '../../src/catalog/products/decisive-settings.ts';
 import { productSlug } from '../../src/catalog/products/product-slug.ts';
+import { voters } from '../../src/catalog/products/voting.ts';
+import type { Detector } from '../../src/deployment/deployment.ts';
+import { findDetector } from '../../src/deployment/detector.ts';
+import { failoverOf } from '../../src/deployment/failover.ts';
+import { mayNotResume } from '../../src/deployment/leader-loss.ts';
+import { membersOf } from '../../src/deployment/members.ts';
+import { readDeployment } from '../../src/deployment/read.ts';
+import { splitTimers } from '../../src/deployment/timers.ts';
+import { type ClassifiedProduct, requireModeled } from '../../src/deployment/unmodeled-settings.ts';
+import { listSettings } from '../../src/deployment/wording.ts';
 import { timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
 import { defaultSettings } from '../../src/engines/elections/fitted-settings.ts';
 import { P99_TO_MEDIAN_MAX, samplePercentiles } from '../../src/engines/elections/round-trips.ts';
 import { configuredTimeoutMs } from '../../src/engines/elections/tune.ts';
+import type { SettingValues } from '../../src/engines/protocols/settings.ts';
+import type { Budget } from '../../src/kernel/budget.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { formatNumber } from '../../src/kernel/format.ts';
-import type { Adjustment, InputRule } from '../../src/kernel/input-rules.ts';
-import { arg, text } from '../../src/kernel/text.ts';
-import type { TimeoutRequest } from './schema.ts';
-import { findModel, findNamedSetting, isTextbookRaft, scopeNotes } from './scope.ts';
-import { omitUnmodeledSettings } from './settings.ts';
+import type { Adjustment, Adjustments, InputRule } from '../../src/kernel/input-rules.ts';
+import { invariant } from '../../src/kernel/invariant.ts';
+import { arg, call, text } from '../../src/kernel/text.ts';
+import { OTHER_FORMS, type TimeoutRequest } from './schema.ts';
+import { findNamedSetting, isTextbookRaft, scopeNotes } from './scope.ts';
 
 type Adjusted = Adjustment<TimeoutRequest> | undefined;
 
 export const TIMEOUT_INPUT_RULES: readonly InputRule<TimeoutRequest>[] = [
+  nameTextbookRaft,
   assumeUsualTimeout,
   convertSettingUnit,
   resolveSettingName,
+  read,
   describeScope,
-  omitUnmodeledSettings,
   resolveSetting,
   questionLongSetting,
   assumeRoundTrip,
@@ -34,10 +50,14 @@ export const TIMEOUT_INPUT_RULES: readonly InputRule<TimeoutRequest>[] = [
 const LOCAL_RTT_MS = 1;
 const LOOPBACK_RTT_MS = 0.1;
 
+function nameTextbookRaft({ system }: TimeoutRequest): Adjusted {
+  return isTextbookRaft(system) ? { change: { system: 'raft' } } : undefined;
+}
+
 /** Runs before `resolveSettingName`, which reduces `zookeeper syncLimit` to the bare product name. */
 function assumeUsualTimeout({ system, setting_ms: settingMs }: TimeoutRequest): Adjusted {
   const isBareName = /^(?:apache-)?[a-z]+(?:-v?\d+)*$/.test(productSlug(system));
-  const usual = settingMs !== undefined && isBareName ? findModel(system)?.usualTimeout : undefined;
+  const usual = settingMs !== undefined && isBareName ? findDetector(system)?.usualTimeout : undefined;
   return usual === undefined
     ? undefined
     : { change: { system: usual }, conditions: [text`Assumed: ${arg('setting_ms')} is the timeout of ${usual}.`] };
@@ -55,8 +75,65 @@ function resolveSettingName({ system, setting_ms: settingMs }: TimeoutRequest): 
   };
 }
 
+/** Leaves only the timers in `settings`. The product of a client or of a substitute is the one that has its detector. */
+function read(request: TimeoutRequest, _: Budget, provided: readonly string[] = []): Adjustments<TimeoutRequest> {
+  const { system, settings, nodes: count } = request;
+  const named = findDetector(system);
+  if (named === undefined) return undefined;
+  const id = findProduct(named.id, 'replication')?.id;
+  if (id === undefined)
+    return [{ change: { detector: named } }, classify(named, { id: named.id }, settings ?? {}, request)];
+  const name = findProduct(system, 'replication')?.id === id ? system : id;
+  const size = provided.includes('nodes') ? count : undefined;
+  const { deployment, notes } = readDeployment({ system: name, settings, node_count: size }, { sizeArgument: 'nodes' });
+  const { product } = deployment;
+  invariant(product !== undefined, 'a product was named');
+  const detector = name === system && product.detector?.id === named.id ? product.detector : named;
+  const nodes = deployment.nodes === undefined ? count : voters(membersOf(deployment)).length;
+  const isOwn = failoverOf(product, 0)?.detector.title === detector.title;
+  const unused = isOwn ? [] : Object.values(product.stated).flatMap(({ spelling }) => spelling ?? []);
+  const harmlessBecause = 'only the timers decide how long a failover takes';
+  return [
+    {
+      change: { deployment, detector, nodes, system: name === system ? product.name : system },
+      ignored:
+        unused.length === 0 ? [] : [{ what: `${listSettings([...new Set(unused)])} had no effect`, harmlessBecause }],
+    },
+    isOwn && mayNotResume(deployment) ? flagNoFailover(product.title) : undefined,
+    // The other notes are about replication.
+    ...notes.filter(({ undecided }) => undecided !== undefined && !productsNamedIn(system, 'replication')[1]),
+    classify(detector, product, product.otherSettings, request, isOwn ? outageTopics(false) : []),
+  ];
+}
+
+function flagNoFailover(title: string): Adjusted {
+  return {
+    remedy: text`Use ${call('analyze_quorum')} to see which failure stops it.`,
+    undecided: {
+      reason: `With these members and settings, ${title} does not survive every failure of one node, so writes may not resume.`,
+      assumption: 'a failover is possible',
+    },
+  };
+}
+
+function classify(
+  detector: Detector,
+  product: ClassifiedProduct,
+  settings: SettingValues,
+  request: TimeoutRequest,
+  topics: readonly Topic[] = [],
+): Adjusted {
+  const { timers, others } = splitTimers(detector, settings);
+  // A configuration without a timer has the default ones, unless another argument gives the timeout.
+  const isConfigured =
+    Object.keys(request.settings ?? {}).some((name) => name !== 'version') &&
+    OTHER_FORMS.every((name) => request[name] === undefined);
+  const change = { settings: isConfigured || Object.keys(timers).length > 0 ? timers : undefined };
+  return { change, ...requireModeled(product, others, ['timing', 'automatic failover', ...topics]) };
+}
+
 function describeScope({ system }: TimeoutRequest): Adjusted {
-  return isTextbookRaft(system) ? { change: { system: 'raft' } } : { change: {}, conditions: scopeNotes(system) };
+  return { conditions: scopeNotes(system) };
 }
 
 /** A value below this is never meant as milliseconds by a user of a setting that counts in seconds or ticks. */
@@ -68,7 +145,7 @@ const SHORTEST_TIMEOUT_MS = 100;
  */
 function convertSettingUnit({ system, setting_ms: value = 0 }: TimeoutRequest): Adjusted {
   const named = findNamedSetting(system);
-  const model = findModel(named?.modelId ?? system);
+  const model = findDetector(named?.modelId ?? system);
   if (model === undefined || named?.isTimeout === false || value === 0 || value > SHORTEST_TIMEOUT_MS) return undefined;
   const { name = '', unit, max = Infinity } = timeoutSettingOf(model) ?? {};
   const isTick = typeof unit === 'string';
@@ -90,7 +167,7 @@ function convertSettingUnit({ system, setting_ms: value = 0 }: TimeoutRequest): 
 
 /** For most products, the timeout setting is the minimum time without a heartbeat. */
 function resolveSetting(request: TimeoutRequest): Adjusted {
-  const { system, setting_ms: settingMs, election_timeout_min_ms: minMs, node_timeouts_ms: nodeTimeouts } = request;
+  const { detector, setting_ms: settingMs, election_timeout_min_ms: minMs, node_timeouts_ms: nodeTimeouts } = request;
   if (settingMs === undefined) return undefined;
   if (nodeTimeouts !== undefined || (minMs ?? settingMs) !== settingMs) {
     return fail('input/conflict', {
@@ -100,7 +177,7 @@ function resolveSetting(request: TimeoutRequest): Adjusted {
       nextStep: text`Omit ${arg(nodeTimeouts === undefined ? 'election_timeout_min_ms' : 'setting_ms')}.`,
     });
   }
-  return findModel(system)?.mainSetting === undefined
+  return detector?.mainSetting === undefined
     ? { change: { setting_ms: undefined, election_timeout_min_ms: settingMs } }
     : { change: { election_timeout_min_ms: undefined } };
 }
@@ -110,11 +187,10 @@ const LONG_SETTING_TO_DEFAULT = 20;
 
 /** Products also have timeouts of minutes or hours, such as the delay before the data of a lost node is replicated. */
 function questionLongSetting({
-  system,
+  detector: model,
   setting_ms: settingMs,
   election_timeout_min_ms: valueMs = settingMs ?? 0,
 }: TimeoutRequest): Adjusted {
-  const model = findModel(system);
   if (model === undefined || valueMs < LONG_SETTING_MS) return undefined;
   if (model.processingLimit !== undefined) {
     return {
@@ -174,8 +250,7 @@ function treatOutlierAsPause({
   };
 }
 
-function addThirdVoter({ system, nodes }: TimeoutRequest): Adjusted {
-  const product = findModel(system);
+function addThirdVoter({ detector: product, nodes }: TimeoutRequest): Adjusted {
   if (product === undefined || nodes > 2) return undefined;
   const { title, hasExternalCoordinator, hasOwnQuorumRule } = product;
   const assuming = (count: 2 | 3, reason: string, isViolation = true): Adjusted => ({
@@ -194,12 +269,11 @@ function addThirdVoter({ system, nodes }: TimeoutRequest): Adjusted {
 }
 
 function omitDerivedMaximum({
-  system,
+  detector: product,
   setting_ms: settingMs,
   election_timeout_min_ms: minMs = settingMs,
   election_timeout_max_ms: maxMs,
 }: TimeoutRequest): Adjusted {
-  const product = findModel(system);
   if (product === undefined || minMs === undefined || maxMs === undefined) return undefined;
   if (Object.keys(product.timeoutMax ?? {}).some((name) => !(name in product.timeout))) return undefined;
   return {

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { stepBudget } from '../../src/kernel/budget.ts';
+import { applyInputRules } from '../../src/kernel/input-rules.ts';
 import { renderAnswer } from '../../src/kernel/render-answer.ts';
 import { toolCaller } from '../testdata/tool-caller.ts';
 import { handleTuneTimeouts } from './handler.ts';
+import { TIMEOUT_INPUT_RULES } from './input-rules.ts';
 import { type TimeoutReport, timeoutRequestSchema } from './schema.ts';
 
 const { resultOf } = toolCaller<TimeoutReport>('tune_timeouts');
@@ -125,7 +127,10 @@ test('tuning stops at the highest value that the vendor advises', async () => {
 test('the time limit of the simulation is not reported as a failover time', () => {
   const input = { system: 'etcd', rtt_ms: 1, election_timeout_min_ms: 1000, fsync_p99_ms: 60_000 };
   // The small budget ends the simulation after a few trials.
-  const { answer, warnings } = handleTuneTimeouts(timeoutRequestSchema.parse(input), { budget: stepBudget(2000) });
+  const { answer, warnings } = handleTuneTimeouts(
+    applyInputRules(timeoutRequestSchema.parse(input), TIMEOUT_INPUT_RULES).input,
+    { budget: stepBudget(2000) },
+  );
   const { summary, assumptions } = renderAnswer(answer);
   expect([summary, assumptions[0]].join(' ')).toMatch(/^(?!.*median\)).*may fail to elect a leader/);
   expect(warnings[0]).toContain('failover_ms holds only lower bounds');

@@ -1,5 +1,6 @@
 /** Judges the caller's election timeout against the product's limits, the vendor's guidance and the network. */
 
+import { ruleText } from '../../src/deployment/timers.ts';
 import { type ElectionSystem, type Setting, timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
 import { defaultSettings, type FittedSettings, fitSettings } from '../../src/engines/elections/fitted-settings.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
@@ -16,7 +17,7 @@ import type { Answer } from '../../src/kernel/answer.ts';
 import { formatNumber, formatPercent } from '../../src/kernel/format.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { ROUNDING_MAX } from './ignored.ts';
-import { ruleText, SPLIT_RATE_MAX } from './warnings.ts';
+import { SPLIT_RATE_MAX } from './warnings.ts';
 
 export interface CheckedTimeout {
   readonly system: ElectionSystem;

@@ -1,10 +1,10 @@
 /** Decides whether the failure detector or another setting of the product must cover the caller's pause. */
 
+import { TIMEOUT_MS_MAX } from '../../src/deployment/timers.ts';
 import type { ElectionSystem } from '../../src/engines/elections/election-system.ts';
 import { defaultSettings } from '../../src/engines/elections/fitted-settings.ts';
 import { toleratedStallMs } from '../../src/engines/elections/stalls.ts';
 import { timingOf } from '../../src/engines/elections/tune.ts';
-import { TIMEOUT_MS_MAX } from './schema.ts';
 
 interface InterpretedPause {
   /** The pause that the failure detector must tolerate. */

@@ -1,6 +1,8 @@
 /** Input and output schemas of `tune_timeouts`. */
 
 import * as z from 'zod';
+import type { Deployment, Detector } from '../../src/deployment/deployment.ts';
+import { TIMEOUT_MS_MAX } from '../../src/deployment/timers.ts';
 import { chartRequestFields, chartResultFields } from '../../src/runtime/schemas/chart-fields.ts';
 import {
   adviceFields,
@@ -11,14 +13,12 @@ import {
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
 import { writeOutageSchema } from '../../src/runtime/schemas/outage.ts';
-import { productSettingsSchema } from '../../src/runtime/schemas/system.ts';
+import { deploymentField, productSettingsSchema } from '../../src/runtime/schemas/system.ts';
 import { terse } from '../../src/runtime/schemas/unlisted.ts';
 
 const NAME_LENGTH_MAX = 64;
 const NODES_MAX = 101;
 const TIME_MS_MAX = 3_600_000;
-/** Leases and poll intervals can last for days; most products store a timeout in a signed 32-bit integer. */
-export const TIMEOUT_MS_MAX = 2 ** 31 - 1;
 const SAMPLES_MAX = 10_000;
 const DRIFT_PPM_MAX = 500_000;
 
@@ -128,7 +128,7 @@ const modeledReportSchema = z.object({
       mean: duration.describe('Mean.'),
     })
     .describe('Time from a leader crash to the next leader, in ms.'),
-  write_outage: writeOutageSchema,
+  write_outage: writeOutageSchema.optional(),
   failover_windows: z
     .array(windowSchema)
     .describe('Breakdown of a failover; the first window is the downtime that clients see.'),
@@ -167,6 +167,7 @@ const modeledReportSchema = z.object({
     .optional()
     .describe('SVG charts, if requested.'),
   warnings: z.array(z.string()).describe('Limits reached, rules violated, and other notes.'),
+  deployment: deploymentField,
   ...chartResultFields,
   ...adviceFields,
   ...trailingFields,
@@ -185,6 +186,18 @@ const MODELED_FIELDS = {
 
 export const timeoutReportSchema = modeledReportSchema.partial(MODELED_FIELDS);
 
-export type TimeoutRequest = z.output<typeof timeoutRequestSchema>;
+/** The arguments that give the timeout instead of `settings`. */
+export const OTHER_FORMS = [
+  'setting_ms',
+  'election_timeout_min_ms',
+  'election_timeout_max_ms',
+  'node_timeouts_ms',
+] as const;
+
+export type TimeoutRequest = z.output<typeof timeoutRequestSchema> & {
+  /** Absent if the system has no model. It may be that of a client or a component of the deployment. */
+  readonly detector?: Detector;
+  readonly deployment?: Deployment;
+};
 export type TimeoutReport = Omit<z.input<typeof modeledReportSchema>, 'reproduce'>;
 export type UnmodeledReport = Omit<TimeoutReport, keyof typeof MODELED_FIELDS>;

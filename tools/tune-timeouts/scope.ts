@@ -1,7 +1,7 @@
-/** Decides whether an election model describes the named system, and states what the model leaves out. */
+/** Reads a name that selects a setting or a component, and states what its election model leaves out. */
 
-import { CALIBRATIONS } from '../../src/catalog/products/calibration.ts';
 import {
+  familyOf,
   findBaseProduct,
   findTimeoutGuide,
   isUnmodeledProduct,
@@ -9,49 +9,14 @@ import {
   productsNamedIn,
   productsWith,
   substitutionNote,
-  TOPIC_WORD,
-  unrecognizedWords,
 } from '../../src/catalog/products/catalog.ts';
-import { namesOlderRelease } from '../../src/catalog/products/older-release.ts';
-import type { ProductFacet } from '../../src/catalog/products/product.ts';
 import { productSlug } from '../../src/catalog/products/product-slug.ts';
 import { settingSections } from '../../src/catalog/products/setting-sections.ts';
+import { findDetector, lacksDetector, variantWords } from '../../src/deployment/detector.ts';
 import { timeoutSettingOf } from '../../src/engines/elections/election-system.ts';
 import { findNamed } from '../../src/kernel/names.ts';
 import { arg, listText, quote, type Text, text } from '../../src/kernel/text.ts';
 import type { NextCall } from '../../src/runtime/schemas/common-fields.ts';
-
-const PLATFORM = /\s(?:on|in|with|across)\s.*/i;
-
-/** False for a misspelled name, which gets an error with a suggestion. */
-export function isUnmodeled(name: string): boolean {
-  const guide = findTimeoutGuide(name);
-  if (guide !== undefined) return guide.model === undefined;
-  const model = findBaseProduct(name, 'elections');
-  if (model === undefined) return isUnmodeledProduct(name, 'elections');
-  // An unknown word usually names another failure detector (`Consul watch`, `MySQL Orchestrator`). A platform does not,
-  // but it still refutes a substitute, which is only a guess.
-  const subject = substitutionNote(name, 'elections') === '' ? name.replace(PLATFORM, '') : name;
-  // `Alluxio with ZooKeeper` is a client, which has the usual timeout and not the modeled one.
-  if (model.usualTimeout !== undefined && findBaseProduct(subject, 'elections') === undefined) return true;
-  return variantWords(subject).length > 0;
-}
-
-export function findModel(name: string): ProductFacet<'elections'> | undefined {
-  if (isUnmodeled(name)) return undefined;
-  const guide = findTimeoutGuide(name);
-  if (guide?.model !== undefined) return { ...guide.model, versions: [], facts: [guide.fact], source: guide.fact.url };
-  const product = findBaseProduct(name, 'elections');
-  if (product?.preVoteSince === undefined) return product;
-  const { preVoteSince, ...model } = product;
-  return namesOlderRelease(name, model.title, preVoteSince) ? { ...model, election: 'raft' } : product;
-}
-
-/** The failure detector of the product itself, and not that of a substitute such as Patroni for PostgreSQL. */
-export function detectorOf(productId: string): ProductFacet<'elections'> | undefined {
-  const model = findModel(productId);
-  return model?.id === productId || model?.id === CALIBRATIONS[productId]?.detector ? model : undefined;
-}
 
 interface NamedSetting {
   readonly modelId: string;
@@ -68,7 +33,7 @@ export function findNamedSetting(name: string): NamedSetting | undefined {
   // A single plain word, such as `ttl`, is a setting of many products.
   if (product === '' && /^[a-z]*$/.test(setting)) return undefined;
   // A release or a distribution can have its own defaults for the same setting.
-  if (product !== '' && (findTimeoutGuide(product) !== undefined || /\d/.test(product) || isUnmodeled(product)))
+  if (product !== '' && (findTimeoutGuide(product) !== undefined || /\d/.test(product) || lacksDetector(product)))
     return undefined;
   const family = familyOf(findBaseProduct(product, 'elections')?.id);
   const matches = productsWith('elections').flatMap((model) => {
@@ -82,11 +47,6 @@ export function findNamedSetting(name: string): NamedSetting | undefined {
   return other === undefined ? match : undefined;
 }
 
-/** The controllers, brokers and consumers of Kafka are one family. */
-export function familyOf(id: string | undefined): string | undefined {
-  return id?.split('-')[0];
-}
-
 /** True for `my own Raft implementation`, and false for a library such as `raft-rs`. */
 export function isTextbookRaft(name: string): boolean {
   return (
@@ -97,7 +57,7 @@ export function isTextbookRaft(name: string): boolean {
 
 /** Names the substitute, and the parts of the name that the model does not cover. */
 export function scopeNotes(name: string): Text[] {
-  const model = findModel(name);
+  const model = findDetector(name);
   if (model === undefined || findTimeoutGuide(name) !== undefined) return [];
   const isSubstitute = substitutionNote(name, 'elections') !== '';
   const others = productsNamedIn(name, 'elections').filter(
@@ -111,10 +71,6 @@ export function scopeNotes(name: string): Text[] {
       ? ''
       : text`The model does not cover ${listText(words.map(quote))}: this answer is for plain ${model.title}, whose settings and defaults may differ.`,
   ];
-}
-
-function variantWords(name: string): string[] {
-  return unrecognizedWords(name, 'elections').filter((word) => !TOPIC_WORD.test(word));
 }
 
 /** Suggests the other failure detectors of the product, because a caller may mean one of those. */

@@ -3,7 +3,7 @@
  * that applies to any timeout-based failure detector.
  */
 
-import { findBaseProduct, findTimeoutGuide, productsWith } from '../../src/catalog/products/catalog.ts';
+import { familyOf, findBaseProduct, findTimeoutGuide, productsWith } from '../../src/catalog/products/catalog.ts';
 import type { TimeoutLimits } from '../../src/catalog/products/timeout-guide.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { ROUND_TRIPS_PER_TIMEOUT } from '../../src/engines/elections/tune.ts';
@@ -11,7 +11,6 @@ import { formatNumber } from '../../src/kernel/format.ts';
 import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
 import { declined, type WithOptionalVerdict, withShortfall } from '../../src/kernel/verdict.ts';
 import type { TimeoutRequest, UnmodeledReport } from './schema.ts';
-import { familyOf } from './scope.ts';
 
 export function unmodeledReport(request: TimeoutRequest, trips: RoundTrips): WithOptionalVerdict<UnmodeledReport> {
   const { system } = request;

@@ -1,6 +1,7 @@
 /** Warnings to review before deploying the settings: limits reached, rules violated, and operational risks. */
 
-import type { ElectionSystem, Rule, Setting } from '../../src/engines/elections/election-system.ts';
+import { ruleText } from '../../src/deployment/timers.ts';
+import type { ElectionSystem, Setting } from '../../src/engines/elections/election-system.ts';
 import type { RoundTrips } from '../../src/engines/elections/round-trips.ts';
 import { toleratedStallMs } from '../../src/engines/elections/stalls.ts';
 import {
@@ -97,17 +98,4 @@ export function judgeDifference(
 function describeLimit({ title, source }: ElectionSystem, { name, min = 1, max }: Setting): string {
   const range = max === undefined ? `at least ${min}` : `${min} to ${max}`;
   return `${name} is at a limit of ${title}, whose range is ${range} (${source}).`;
-}
-
-/** Formats a rule, e.g. `etcd requires election-timeout to be at least 5 × heartbeat-interval`. */
-export function ruleText(
-  { title }: Pick<ElectionSystem, 'title'>,
-  { setting, atLeast, strictly, isRecommendation }: Rule,
-): string {
-  const sum = Object.entries(atLeast).map(([name, times]) => {
-    if (name === 'ms') return `${times} ms`;
-    return times === 1 ? name : `${times} × ${name}`;
-  });
-  const limit = `${strictly ? 'above' : 'at least'} ${sum.join(' + ')}`;
-  return isRecommendation ? `${setting} should be ${limit}` : `${title} requires ${setting} to be ${limit}`;
 }

@@ -112,8 +112,6 @@ const consensusCard = plainCard.extend({
     messageTerms: z.strictObject({ quadratic: z.int(), linear: z.int(), constant: z.int() }),
     /** Round trips between replicas until an operation commits; half a round trip is one message delay. */
     roundTripsPerCommit: z.number().positive(),
-    /** Round trips including the client's. */
-    clientRoundTrips: z.number().positive(),
   }),
 });
 export type ConsensusCard = DeepReadonly<z.output<typeof consensusCard>>;

@@ -73,7 +73,6 @@ describe('consensus cards', () => {
     const delays: Readonly<Record<string, number>> = { pbft: 3, paxos: 4 };
     for (const { id, performance } of cards) {
       expect(performance.roundTripsPerCommit, id).toBe((delays[id] ?? 2) / 2);
-      expect(performance.clientRoundTrips, id).toBe(performance.roundTripsPerCommit + 1);
     }
   });
 

@@ -112,7 +112,6 @@
     messageFormula: '2(n − 1)'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
     roundTripsPerCommit: 1
-    clientRoundTrips: 2
     latency: One round trip from the leader to the fastest majority plus one durable write on each of its nodes; a client adds one round trip to the leader.
     throughput: Bounded by the leader, which sends every entry to n − 1 followers; batching and pipelining amortize messages and disk writes.
     availability: Reads and writes while a majority is up; failover takes an election timeout plus one or more vote rounds.
@@ -211,7 +210,6 @@
     messageFormula: '2(n − 1)'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
     roundTripsPerCommit: 1
-    clientRoundTrips: 2
     latency: One accept round trip to the fastest majority plus a durable write; a new leader adds one prepare round trip.
     throughput: Bounded by the distinguished proposer; slots are independent, so they may be chosen out of order and in parallel.
     availability: While a majority of acceptors and one proposer are up and connected.
@@ -303,7 +301,6 @@
     messageFormula: '2(n − 1)'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
     roundTripsPerCommit: 1
-    clientRoundTrips: 2
     latency: One round trip from the primary to the f fastest backups; no disk write is needed in the normal case if replicas fail independently.
     throughput: Bounded by the primary, which sends every request to n − 1 backups.
     availability: While f + 1 replicas are up; failover takes a view-change timeout and three message delays.
@@ -397,7 +394,6 @@
     messageFormula: '2n(n − 1)'
     messageTerms: { quadratic: 2, linear: -2, constant: 0 }
     roundTripsPerCommit: 1.5
-    clientRoundTrips: 2.5
     latency: Three message delays among replicas (pre-prepare, prepare, commit) and authentication of every message; five delays for the client.
     throughput: Bounded by 2n(n − 1) messages per operation between replicas; batching amortizes them.
     availability: While a quorum of correct replicas is up and connected.
@@ -495,7 +491,6 @@
     messageFormula: '2n² − n − 1'
     messageTerms: { quadratic: 2, linear: -1, constant: -1 }
     roundTripsPerCommit: 1
-    clientRoundTrips: 2
     latency: Two message delays among nodes while at most t fail, three while at most f do; four or five for the client.
     throughput: 'Bounded by 2n² − n − 1 messages per decision: n − 1 proposals, n(n − 1) acceptances and as many commit proofs.'
     availability: While n − f correct nodes are up and connected.
@@ -581,7 +576,6 @@
     messageFormula: '5(n − 1)'
     messageTerms: { quadratic: 0, linear: 5, constant: -5 }
     roundTripsPerCommit: 2
-    clientRoundTrips: 3
     latency: Prepare and accept, two round trips to the fastest majority, each with a durable write on its acceptors; learners are notified half a round trip later.
     throughput: One value per instance; for a sequence of values, Multi-Paxos saves phase 1.
     availability: While a majority of the acceptors and one proposer are up and connected.
@@ -666,7 +660,6 @@
     messageFormula: '2(n − 1), or 2(q₂ − 1) when only one phase-2 quorum is contacted'
     messageTerms: { quadratic: 0, linear: 2, constant: -2 }
     roundTripsPerCommit: 1
-    clientRoundTrips: 2
     latency: One accept round trip to the (q₂ − 1)-th nearest follower, whereas majorities wait for the ⌊n/2⌋-th.
     throughput: Bounded by the leader, which with a small q₂ may contact fewer nodes.
     availability: Writes under a leader tolerate n − q₂ failures, elections n − q₁.
@@ -763,7 +756,6 @@
     messageFormula: '3(n − 1)'
     messageTerms: { quadratic: 0, linear: 3, constant: -3 }
     roundTripsPerCommit: 1
-    clientRoundTrips: 2
     latency: One round trip from the leader to the fastest majority plus a durable write there; followers deliver half a round trip later, on COMMIT.
     throughput: Bounded by the leader; many proposals are outstanding at once and keep their order.
     availability: While a quorum is up and synchronized; failover takes the detection, an election, and two phases of recovery.

@@ -6,16 +6,15 @@ import type { Fact } from '../../kernel/fact.ts';
 import { withRelease } from '../../kernel/fact.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
-import { call, spellText, type Text, text } from '../../kernel/text.ts';
+import { call, type Text, text } from '../../kernel/text.ts';
 import { OTHER_ENGINE, qualifiersOf } from './name-qualifiers.ts';
 import { isOlder } from './older-release.ts';
 import type { Facet, Product, ProductFacet } from './product.ts';
 import { productSlug } from './product-slug.ts';
 import { ALL_PRODUCTS } from './products.ts';
 import { releaseIn } from './releases.ts';
-import { readProductSettings, splitSettings } from './settings.ts';
+import { readProductSettings } from './settings.ts';
 import type { TimeoutGuide } from './timeout-guide.ts';
-import { plainMembers } from './voting.ts';
 
 const ALL: Readonly<Record<string, Product>> = ALL_PRODUCTS;
 
@@ -58,7 +57,7 @@ export function findBaseProduct<S extends Facet>(input: string, facet: S): Produ
 
 /** The release in the name, and the rules of that release. */
 function namedRelease(name: string, product: ProductFacet<'replication'>): Partial<ProductFacet<'replication'>> {
-  const release = (product.releases ?? product.olderDefaults) && releaseIn(name, product);
+  const release = releaseIn(name, product);
   if (release === undefined) return {};
   const { rules, simulation, continuingForks = [] } = product;
   const fork = continuingForks.find((each) => name.toLowerCase().includes(each.toLowerCase()));
@@ -280,25 +279,6 @@ export function releaseOf({ title, versions, release, fork }: ProductFacet<Facet
   return [fork ?? title, ...(release === undefined ? versions.slice(-1) : [release])].join(' ');
 }
 
-/**
- * Returns the most important caveat of these settings for a cluster of `nodes` ordinary members, or an empty string if
- * there is none or no product is named. Settings that the product does not define are ignored.
- */
-export function mainCaveatOf(name: string | undefined, input: SettingValues | undefined, nodes: number): string {
-  if (name === undefined) return '';
-  const system = resolveProduct(name, 'replication');
-  const { modeled } = splitSettings(system, input ?? {});
-  const { requires = [], remarks = [] } = system.rules(plainMembers(nodes), settingsOf(system, modeled));
-  const unmet = requires.find(({ isMet }) => !isMet);
-  return unmet === undefined ? (remarks[0] ?? '') : `${spellText(unmet.missing)}.`;
-}
-
-/** The documented behavior of reads under the given settings. */
-export function readBehaviorOf(product: ProductFacet<'replication'>, input: SettingValues = {}): Fact | undefined {
-  const { readBehavior } = product;
-  return typeof readBehavior === 'function' ? readBehavior(settingsOf(product, input)) : readBehavior;
-}
-
 /** The facts behind the replication rules of the named product; undefined if it has none. */
 export function replicationPremises(name: string | undefined): Fact[] | undefined {
   const product = name === undefined ? undefined : findProduct(name, 'replication');
@@ -308,4 +288,15 @@ export function replicationPremises(name: string | undefined): Fact[] | undefine
 /** Parses settings by the product's own names, and fills in its defaults. */
 export function settingsOf(product: ProductFacet<'replication'>, input: SettingValues = {}): SettingValues {
   return readProductSettings(product, input);
+}
+
+/** The controllers, brokers and consumers of Kafka are one family. */
+export function familyOf(id: string | undefined): string | undefined {
+  return id?.split('-')[0];
+}
+
+/** Products of a similar kind with linearizable reads, for a design that this one cannot meet. */
+export function substitutesFor(id: string): string[] {
+  const isSql = /^(?:postgresql|mysql)/.test(productById(id).manages ?? id);
+  return (isSql ? ['cockroachdb', 'mongodb', 'etcd'] : ['etcd', 'mongodb']).filter((each) => each !== id);
 }

@@ -21,12 +21,11 @@ export interface DecisiveSetting {
   readonly resembles?: string;
 }
 
-/** `modeled` lists the names that the caller's model reads. Without `release`, the defaults are the newest. */
+/** Without `release`, the defaults are the newest. */
 export function decisiveSettings(
   productId: string,
   unmodeled: SettingValues,
   topics: readonly Topic[],
-  modeled: readonly string[] = modeledNames(productId, topics),
   release?: string,
 ): DecisiveSetting[] {
   const lists = productById(productId).configuration?.lists ?? [];
@@ -36,7 +35,7 @@ export function decisiveSettings(
     if (value === '' && !/emptyDir$/i.test(name) && !lists.includes(name)) return [];
     if (topics.includes('durability') && VOLATILE_VALUE.test(value)) return [{ name, topic: 'durability' }];
     const found = classOf(productId, name);
-    if (found === undefined) return [{ name, ...suggestion(productId, name, modeled) }];
+    if (found === undefined) return [{ name, ...suggestion(productId, name, modeledNames(productId, topics)) }];
     const rule = found.rules.find(({ topic, neutral }) => topics.includes(topic) && !neutral.test(value));
     return rule === undefined || isDefault(productId, found.keys, value, release) ? [] : [{ name, topic: rule.topic }];
   });
@@ -71,7 +70,7 @@ export function outageTopics(includesWriteLoss: boolean): Topic[] {
   return includesWriteLoss ? ['availability', 'roles', 'durability'] : ['availability', 'roles'];
 }
 
-export function modeledNames(productId: string, topics: readonly Topic[]): string[] {
+function modeledNames(productId: string, topics: readonly Topic[]): string[] {
   const { replication, elections } = productById(productId);
   const timeouts = topics.includes('timing') ? (elections?.settings ?? []).map(({ name }) => name) : [];
   if (replication === undefined) return timeouts;

@@ -5,13 +5,14 @@ import { choice, type Setting, type SettingValue, type SettingValues } from '../
 import type { Alternative, Member, OpenSetting } from './replication.ts';
 
 export const DEFAULT_ORIGIN = 'the default';
+export const USUAL_ORIGIN = 'the usual choice';
 
 export function byDefault(value: SettingValue): LikelyValue {
   return { value, origin: DEFAULT_ORIGIN };
 }
 
 export function usually(value: SettingValue): LikelyValue {
-  return { value, origin: 'the usual choice' };
+  return { value, origin: USUAL_ORIGIN };
 }
 
 /** The default of `acks` depends on the client library. */

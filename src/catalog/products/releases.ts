@@ -53,7 +53,8 @@ export function absentSettings(product: Product, settings: SettingValues): Absen
     if (isEarlier === undefined) return [];
     const names = namesAmong(product, settings, isEarlier ? change.adds : change.removes);
     const verb = isEarlier ? 'introduced' : 'removed';
-    const reason = `${product.title} ${change.release} ${verb} ${names.length === 1 ? 'it' : 'them'}`;
+    const isValue = (isEarlier ? change.adds : change.removes)?.every((pattern) => pattern.includes('='));
+    const reason = `${product.title} ${change.release} ${verb} ${isValue ? 'that value' : names.length === 1 ? 'it' : 'them'}`;
     return names.map((name) => ({ name, change, reason }));
   });
 }

@@ -9,6 +9,8 @@ import type { PartialReplicationConfig } from '../../engines/consistency/guarant
 import type { Setting, SettingValue, SettingValues } from '../../engines/protocols/settings.ts';
 import type { Fact } from '../../kernel/fact.ts';
 import type { Requirement } from '../../kernel/verdict.ts';
+import type { ConsistencyRule } from './consistency-rule.ts';
+import type { LayoutRule } from './layout.ts';
 
 /** The release in the name of a product, and the fork that has it. */
 export interface NamedRelease {
@@ -172,7 +174,7 @@ export interface AssumedDefault {
   /** True if the release determines the value. */
   readonly isSetByRelease?: true;
   /** The values that the deployment may have. The first is the model's. A verdict needs the same result for all. */
-  readonly values?: (dataNodes: number, settings: SettingValues) => readonly LikelyValue[];
+  readonly values?: (dataNodes: number, settings: SettingValues, release?: string) => readonly LikelyValue[];
   /** A request with other settings gets this value, because it describes a real deployment and not a typical one. */
   readonly productDefault?: SettingValue;
 }
@@ -218,6 +220,24 @@ export interface Replication {
   readonly unmodeledEffects?: readonly string[];
   /** Settings that a word in the product's name implies, as in `Vault with Consul`. */
   readonly impliedByName?: Readonly<Record<string, SettingValues>>;
+  /** The ids of the products that the name means if a setting of theirs is given. */
+  readonly mayMean?: readonly string[];
+  /** The product that a substitute name means for partitioned data, and its smallest cluster. */
+  readonly partitionedAs?: { readonly id: string; readonly nodesMin: number };
+  /** They apply in this order, each to the result of those before it. */
+  readonly layoutRules?: readonly LayoutRule[];
+  /** The settings that only those rules read. */
+  readonly layoutSettings?: readonly string[];
+  /** A process without data that a node count leaves out, and that `down` can name by its role. */
+  readonly separateService?: SeparateService;
+  /** True if no election moves the roles, so that a name such as `s1` is a standby and not the first server. */
+  readonly hasFixedLeader?: true;
+  /** True if other products use it as their coordinator. */
+  readonly isCoordinator?: true;
+  /** They reduce the product's settings to the arguments of a question about consistency. */
+  readonly consistencyRules?: readonly ConsistencyRule[];
+  /** The setting that takes the number of replicas that a write waits for. */
+  readonly writeQuorumSetting?: string;
   /** For a name such as `MongoDB 4.4`. */
   readonly olderDefaults?: OlderDefaults;
   readonly releases?: readonly ReleaseChange[];
@@ -265,6 +285,15 @@ export interface Replication {
   readonly voterRemoval?: VoterRemoval;
   /** The facts that `rules` implements, the decisive one first. */
   readonly facts: readonly Fact[];
+}
+
+export interface SeparateService {
+  readonly role: string;
+  /** The roles of the counted nodes. */
+  readonly servers: readonly [leader: string, follower: string];
+  readonly count: (settings: SettingValues, servers: number) => number;
+  /** The layout as a noun phrase. */
+  readonly describe: (servers: number, count: number) => string;
 }
 
 interface VoterRemoval {

@@ -18,6 +18,8 @@ export interface RunbookScope {
   readonly withoutPeers?: readonly Scenario[];
   /** Selects this product if `system` names the product `from`, and the slug of the request matches. */
   readonly impliedBy?: { readonly from: string; readonly pattern: RegExp };
+  /** The releases of a platform that embeds the product, which callers give in place of the product's own. */
+  readonly hostVersions?: { readonly title: string; readonly major: number; readonly minorMin: number };
   /** Matches a part of the name that would be mistaken for a deployment. */
   readonly ignoredInName?: RegExp;
 }

@@ -54,7 +54,7 @@ test.each<[string, string, string, Topic[]]>([
 
 test('a default is that of the release', () => {
   const isDecisive = (value: boolean, release?: string): boolean =>
-    decisiveSettings('etcd', { 'pre-vote': value }, ['timing'], [], release).length > 0;
+    decisiveSettings('etcd', { 'pre-vote': value }, ['timing'], release).length > 0;
   expect([isDecisive(true), isDecisive(false), isDecisive(true, '3.4'), isDecisive(false, '3.4.16')]).toEqual([
     false,
     true,

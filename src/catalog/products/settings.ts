@@ -2,8 +2,9 @@
 import { findSetting, readSettings, type Setting, type SettingValues } from '../../engines/protocols/settings.ts';
 import { isMisspelling } from '../../kernel/closest-name.ts';
 import { fail, renderReceived } from '../../kernel/failure.ts';
+import { formatList } from '../../kernel/format.ts';
 import { findName, isSameName, lookUp } from '../../kernel/names.ts';
-import type { AssumedDefault, Replication } from './replication.ts';
+import type { Replication } from './replication.ts';
 import { settingSections } from './setting-sections.ts';
 
 type Declared = Pick<Replication, 'settings' | 'spellings' | 'impliedDefaults'> & { readonly id: string };
@@ -68,24 +69,6 @@ export function splitSettings(
   };
 }
 
-/** The given names that the product reads as a number of copies, although a chart or an operator counts pods with them. */
-export function podCountNames(product: Declared, input: SettingValues): string[] {
-  return Object.keys(input).filter((name) => findProductSetting(product, name) === 'replicas');
-}
-
-/** The `assumedDefaults` that the input neither gives nor implies. */
-export function omittedDefaults(
-  product: Declared & Pick<Replication, 'assumedDefaults'>,
-  input: SettingValues,
-): AssumedDefault[] {
-  const given = translateSettings(product, splitSettings(product, input).modeled);
-  // A default of 0, "none" or "" stands for an unknown value, and implies no other.
-  const isGiven = (name: string): boolean =>
-    name in given &&
-    !(/^(?:0|none|)$/.test(given[name] ?? '') && given[name] === String(findSetting(product.settings, name)?.default));
-  return (product.assumedDefaults ?? []).filter(({ name, impliedBy = [] }) => ![name, ...impliedBy].some(isGiven));
-}
-
 const TRUE = ['true', 'on', 'yes'];
 const FALSE = ['false', 'off', 'no'];
 
@@ -113,4 +96,8 @@ function failOnConflict(first: string, second: string, received: unknown, expect
 export function omitSettings(settings: SettingValues, names: readonly string[]): SettingValues {
   const omitted = new Set(names);
   return Object.fromEntries(Object.entries(settings).filter(([name]) => !omitted.has(name)));
+}
+
+export function formatSettings(settings: SettingValues): string {
+  return formatList(Object.entries(settings).map(([name, value]) => `${name}=${value}`));
 }

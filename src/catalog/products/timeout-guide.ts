@@ -11,6 +11,8 @@ export interface TimeoutGuide {
   readonly words?: readonly string[];
   /** A name of the product with a version before this one selects the guide. */
   readonly before?: string;
+  /** Settings that select the guide for a deployment of the product. */
+  readonly impliedBy?: readonly string[];
   /** Further slugs that the name may contain. */
   readonly accepts?: readonly string[];
   /** Any program may embed it, so unknown words are accepted unless the name mentions a modeled product. */

@@ -2,6 +2,7 @@
 
 import { type Additions, mergeAdditions } from '../../kernel/answer.ts';
 import type { Budget } from '../../kernel/budget.ts';
+import { defined } from '../../kernel/defined.ts';
 import { type AdjustedInput, applyInputRules } from '../../kernel/input-rules.ts';
 import { arg, text } from '../../kernel/text.ts';
 import { checkInput } from './check-input.ts';
@@ -44,7 +45,12 @@ export function checkArguments(tool: AnyTool, given: unknown): CheckedArguments 
 
 /** Applies the input rules. They are a step of their own, because the checked input sets their time limit. */
 export function adjustArguments(tool: AnyTool, checked: CheckedArguments, budget?: Budget): ReadArguments {
-  const adjusted = applyInputRules(checked.input, tool.inputRules ?? [], budget);
+  const adjusted = applyInputRules(
+    checked.input,
+    tool.inputRules ?? [],
+    budget,
+    Object.keys(defined(checked.args ?? {})),
+  );
   return { ...adjusted, args: checked.args, additions: mergeAdditions(checked.additions, adjusted.additions) };
 }
 

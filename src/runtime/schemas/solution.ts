@@ -16,6 +16,7 @@ import {
 import { handoffSchema } from './handoff.ts';
 import { writeOutageSchema } from './outage.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
+import { deploymentField } from './system.ts';
 import { unlisted } from './unlisted.ts';
 
 const failureScenario = z.object({
@@ -96,6 +97,7 @@ export const solutionSchema = z.object({
     .describe('Effect of each failure, and how the system recovers.'),
   configuration: configurationSchema.optional().describe('Settings; absent if the named product is not modeled.'),
   write_outage: writeOutageSchema.optional(),
+  deployment: deploymentField,
   claims: z.array(claimSchema).describe('Claims of the design, in the form that review_solution checks.'),
   alternatives: z
     .array(
@@ -214,7 +216,8 @@ export const proposedSolutionSchema = z.strictObject({
   premises: passthroughField(unreadPremises, 'Premises; not reviewed.'),
   next_calls: passthroughField(unreadCalls, 'Suggested calls; not reviewed.'),
   reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
-  write_outage: passthroughField(writeOutageSchema, 'Outage; not reviewed.'),
+  write_outage: passthroughField(writeOutageSchema, 'Outage; compared with the design of solve_problem.'),
+  deployment: passthroughField(deploymentField.unwrap(), 'Deployment; not reviewed.'),
   handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
   cluster_svg: unlisted(clusterPictureFields.cluster_svg),
   page_html: unlisted(clusterPictureFields.page_html),

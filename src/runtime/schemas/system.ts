@@ -32,3 +32,26 @@ export const sitesField = listedAs('object', omittedIfEmpty(z.record(name, z.int
   .describe('E.g. {paris: 3, rome: 2} nodes.');
 
 export const downField = z.array(name).max(SYSTEM_NODES_MAX).optional().describe('Nodes (n1, …) or sites.');
+
+const count = z.int().min(0).max(SYSTEM_NODES_MAX);
+
+export const deploymentField = z
+  .strictObject({
+    product: z.string().describe('The id of the product.'),
+    release: z.string().optional().describe('The release, if the request names one.'),
+    nodes: count.describe('Nodes.'),
+    voters: count.describe('Nodes with a vote.'),
+    data_nodes: count.describe('Nodes that hold data.'),
+    timers: z
+      .record(z.string(), z.number())
+      .optional()
+      .describe('The settings of the failure detector, in their own units.'),
+    not_given: z
+      .record(z.string(), z.string())
+      .optional()
+      .describe('The settings that the name or the members imply, or that the release decides, each with its origin.'),
+  })
+  .optional()
+  .describe('The deployment as it was read. Every tool reads the same arguments in the same way.');
+
+export type DeploymentReport = z.input<typeof deploymentField>;

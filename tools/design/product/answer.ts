@@ -1,25 +1,25 @@
 /** The answer for a named product: what its design changes, what it survives, and which requirement it cannot meet. */
-import { mainCaveatOf, resolveProduct } from '../../../src/catalog/products/catalog.ts';
+
+import { formatSettings } from '../../../src/catalog/products/settings.ts';
+import type { Failover } from '../../../src/deployment/failover.ts';
+import { mainCaveatOf } from '../../../src/deployment/guarantees.ts';
+import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
 import { type Answer, present } from '../../../src/kernel/answer.ts';
 import { formatList, plural, toSentence } from '../../../src/kernel/format.ts';
 import { arg, call, type Text, text } from '../../../src/kernel/text.ts';
 import type { Shortfall } from '../../../src/kernel/verdict.ts';
 import type { SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
-import { formatSettings } from '../../analyze-quorum/alternatives.ts';
-import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
-import { detectorOf } from '../../tune-timeouts/scope.ts';
-import { ruleText } from '../../tune-timeouts/warnings.ts';
+import type { ProductProblem } from '../problem.ts';
 import { productFact } from '../review/products.ts';
 import { describeAssumedDistance, describeGivenDistance } from '../solution/distances.ts';
 import { formatLeaders, formatWait, type Wait } from '../solution/replica-wait.ts';
-import type { Deployment } from './deployment-rules.ts';
-import { type Failover, formatOutage } from './failover.ts';
+import { formatOutage } from './failover.ts';
 import { dropsWrites, failuresOf, type Goal, hasUncheckedReads, unmetConsistency, verdictOn } from './goals.ts';
 import { otherProductFor, type ProductDesign } from './search.ts';
 
 export interface ProductFindings {
   /** As the caller gave it. */
-  readonly problem: Deployment;
+  readonly problem: ProductProblem;
   readonly design: ProductDesign;
   readonly situation: DeploymentAnalysis;
   readonly configuration: SolutionConfiguration;
@@ -33,14 +33,17 @@ export interface ProductFindings {
 
 export function productAnswer(findings: ProductFindings, details: Answer['details'] = []): Answer {
   const { problem, design, situation, configuration } = findings;
-  const { system = '', settings, down } = design.deployment;
-  const { title } = resolveProduct(system, 'replication');
+  const { product, down } = design.deployment;
+  const { title } = product;
   const shortfall = describeShortfall(findings);
   const verdict = productShortfall(findings);
   const distance = describeAssumedDistance(design.deployment);
   const [outcome = `The fault tolerance of ${title} is undecided.`, ...conditions] = present([
     problem.network_assumptions?.byzantine_tolerance ? `${title} tolerates only crashes, not Byzantine failures.` : '',
     shortfall?.sentence,
+    design.isTooDistant
+      ? `No timeouts of ${title} are long enough for these round trips, so it would suspect live members.`
+      : '',
     situation.isWritable === false ? situation.sentences[0] : '',
     verdict === 'unknown' ? describeUndecided(title, findings) : '',
     describeProductScope(title, problem),
@@ -50,9 +53,8 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
     shortfall?.goal === 'writes' ? '' : describeLoss(findings),
     shortfall && describeOtherProduct(problem),
     ...(down === undefined ? describeFigures(findings) : []),
-    ...describeBrokenRules(system, findings.failover),
     // The scope decides the result of an outage too. The general caveat would only repeat its explanation.
-    situation.scope ?? (down === undefined ? mainCaveatOf(system, settings, configuration.nodes) : ''),
+    situation.scope ?? (down === undefined ? mainCaveatOf(product, configuration.nodes) : ''),
     down === undefined ? distance : '',
   ]);
   // The summary of an outage has no figure that depends on the distance.
@@ -61,9 +63,10 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
 }
 
 export function productShortfall(findings: ProductFindings): Shortfall {
-  const { problem, situation } = findings;
+  const { problem, situation, design } = findings;
   const isByzantine = problem.network_assumptions?.byzantine_tolerance === true;
-  if (isByzantine || situation.isWritable === false || describeShortfall(findings) !== undefined) return 'violated';
+  if (isByzantine || design.isTooDistant || situation.isWritable === false || describeShortfall(findings) !== undefined)
+    return 'violated';
   return isUndecided(findings) ? 'unknown' : undefined;
 }
 
@@ -81,18 +84,18 @@ function describeUndecided(title: string, { problem, design }: ProductFindings):
 }
 
 /** The caller of an outage asks about that outage, and not about any site. */
-function isRequired({ down, failure_tolerance: failures }: Deployment, goal: Goal): boolean {
+function isRequired({ down, failure_tolerance: failures }: ProductProblem, goal: Goal): boolean {
   return !(goal === 'sites' && down !== undefined) && !(goal === 'failures' && failures === undefined);
 }
 
-const TOOLS: Partial<Record<Deployment['problem_type'], string>> = {
+const TOOLS: Partial<Record<ProductProblem['problem_type'], string>> = {
   transaction: 'plan_transaction',
   partitioning: 'plan_partitions',
   conflict: 'resolve_conflict',
 };
 
 /** Only the replication of a product is modeled, which does not answer these problem types. */
-function describeProductScope(title: string, { problem_type: type }: Deployment): Text | undefined {
+function describeProductScope(title: string, { problem_type: type }: ProductProblem): Text | undefined {
   const tool = TOOLS[type];
   return (
     tool && text`This answer covers only the replication of ${title}. Ask ${call(tool)} about the ${type} problem.`
@@ -106,7 +109,7 @@ function describeShortfall({
   configuration,
 }: ProductFindings): { goal: Goal; sentence: string } | undefined {
   const { deployment, met, unmet, isSearched } = design;
-  const { title } = resolveProduct(problem.system ?? '', 'replication');
+  const { title } = problem.product;
   const sized = { ...deployment, nodes: configuration.nodes };
   const failures = failuresOf(problem);
   const reasonFor = (goal: Goal): string | undefined => {
@@ -122,14 +125,14 @@ function describeShortfall({
   if (goal === undefined) return undefined;
   const isLimited = (problem.nodes ?? problem.down) !== undefined;
   const subject = isSearched
-    ? `With any of its modeled settings${isLimited ? ' on these nodes' : ''}`
+    ? `With any of its recommended settings${isLimited ? ' on these nodes' : ''}`
     : 'With these settings';
   return { goal, sentence: `${subject}, ${title} does not meet ${reasonFor(goal)}.` };
 }
 
 function describeChanges({ problem, design }: ProductFindings, isPartial: boolean): string | undefined {
   const { deployment, changed, met, unmet } = design;
-  const product = resolveProduct(problem.system ?? '', 'replication');
+  const { product } = problem;
   const placement = Object.entries(deployment.sites ?? {}).map(([site, count]) => `${count} in ${site}`);
   const isMoved = Object.entries(deployment.sites ?? {}).some(([site, count]) => problem.sites?.[site] !== count);
   const steps = present([
@@ -161,10 +164,9 @@ function describeTolerance(title: string, { problem, situation, configuration }:
   return `${title} on ${plural(configuration.nodes, 'node')}${layout === '' ? '' : ` (${layout})`} ${outcome}${shortfall}.`;
 }
 
-function describeOtherProduct(problem: Deployment): Text | undefined {
-  const system = otherProductFor(problem)?.deployment.system;
-  if (system === undefined) return undefined;
-  return text`${resolveProduct(system, 'replication').title} can meet every requirement: pass ${arg('system', system)}.`;
+function describeOtherProduct(problem: ProductProblem): Text | undefined {
+  const other = otherProductFor(problem)?.deployment.product;
+  return other && text`${other.title} can meet every requirement: pass ${arg('system', other.id)}.`;
 }
 
 /** A design says that it can lose commits, even if no requirement forbids that. */
@@ -176,12 +178,6 @@ function describeLoss({ problem, design, configuration: { nodes } }: ProductFind
   if (fact?.holds === false) return toSentence(fact.because);
   const violates = (goals: readonly Goal[]): boolean => verdictOn(sized, goals, failuresOf(problem)) === 'violated';
   return violates([...met, 'writes']) && !violates(met) ? 'A failure can lose acknowledged writes.' : '';
-}
-
-function describeBrokenRules(system: string, failover: Failover | undefined): string[] {
-  const detector = detectorOf(resolveProduct(system, 'replication').id);
-  const broken = failover?.violatedRules.filter(({ isRecommendation }) => !isRecommendation) ?? [];
-  return detector === undefined ? [] : broken.map((rule) => `Correct the timeouts. ${ruleText(detector, rule)}.`);
 }
 
 function describeFigures({ design, configuration, failover, wait }: ProductFindings): (string | undefined)[] {

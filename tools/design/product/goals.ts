@@ -1,16 +1,14 @@
 /** The requirements of a problem that a product's settings and placement decide, and the test of each. */
-import { resolveProduct } from '../../../src/catalog/products/catalog.ts';
+
+import { clientGuarantees } from '../../../src/deployment/guarantees.ts';
+import { hasPlainMembers } from '../../../src/deployment/members.ts';
+import { survivalVerdict } from '../../../src/deployment/survival/assumed-values.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
-import { applyInputRules } from '../../../src/kernel/input-rules.ts';
 import type { VerdictStatus } from '../../../src/kernel/verdict.ts';
-import { deploymentRequest } from '../../analyze-quorum/deployment.ts';
-import { handleAnalyzeQuorum } from '../../analyze-quorum/handler.ts';
-import { QUORUM_INPUT_RULES } from '../../analyze-quorum/input-rules.ts';
-import type { QuorumRequest } from '../../analyze-quorum/schema.ts';
-import { clientGuarantees, productFact } from '../review/products.ts';
+import { deploymentOf, type Problem, type ProductProblem, requestOf } from '../problem.ts';
+import { productFact } from '../review/products.ts';
 import { consistencyOf, nodesOf } from '../solution/requirements.ts';
-import type { Deployment } from './deployment-rules.ts';
 
 /**
  * - `failures`: writes continue after `failure_tolerance` node failures, or after one.
@@ -25,7 +23,7 @@ const ANALYSIS_STEPS = 2_000_000;
 const TOLERANT_NODES_MIN = 3;
 
 /** The most important first. Several sites imply that the loss of one must be survived. */
-export function goalsOf(problem: Deployment): Goal[] {
+export function goalsOf(problem: ProductProblem): Goal[] {
   const { sites = {}, consistency_requirement: required = 'eventual' } = problem;
   const mayFail = failuresOf(problem) > 0;
   const goals: readonly (Goal | false)[] = [
@@ -37,15 +35,13 @@ export function goalsOf(problem: Deployment): Goal[] {
   return goals.filter((goal) => goal !== false);
 }
 
-/** True if the problem requires a consistency model, and the product has no model of its reads. */
-export function hasUncheckedReads({
-  system = '',
-  consistency_requirement: required = 'eventual',
-}: Deployment): boolean {
-  return required !== 'eventual' && resolveProduct(system, 'replication').consistency === undefined;
+/** True if the problem requires a consistency model, and there is no model of the reads of these members. */
+export function hasUncheckedReads(problem: ProductProblem): boolean {
+  const { product, consistency_requirement: required = 'eventual' } = problem;
+  return required !== 'eventual' && (product.consistency === undefined || !hasPlainMembers(deploymentOf(problem)));
 }
 
-export function failuresOf(problem: Deployment): number {
+export function failuresOf(problem: Problem): number {
   return problem.failure_tolerance ?? Number((nodesOf(problem) ?? TOLERANT_NODES_MIN) >= TOLERANT_NODES_MIN);
 }
 
@@ -61,39 +57,34 @@ export function quorumRequirements(
   };
 }
 
-export function quorumRequestOf(deployment: Deployment, goals: readonly Goal[], failures: number): QuorumRequest {
-  return {
-    ...deploymentRequest({ ...deployment, down: undefined }),
-    ...quorumRequirements(goals, failures),
-  };
-}
-
 /** `holds` means that `analyze_quorum` and `analyze_consistency` give that verdict. Undefined if the product rejects the deployment. */
-export function verdictOn(deployment: Deployment, goals: readonly Goal[], failures: number): VerdictStatus | undefined {
-  const result = attempt((): VerdictStatus => {
+export function verdictOn(
+  deployment: ProductProblem,
+  goals: readonly Goal[],
+  failures: number,
+): VerdictStatus | undefined {
+  const result = attempt(() => {
     if (goals.some((goal) => unmetConsistency(deployment, goal) !== undefined)) return 'violated';
-    const { input, undecided } = applyInputRules(quorumRequestOf(deployment, goals, failures), QUORUM_INPUT_RULES);
-    if (undecided.length > 0) return 'unknown';
-    return handleAnalyzeQuorum(input, stepBudget(ANALYSIS_STEPS), () => {}, { isBrief: true }).verdict;
+    return survivalVerdict(requestOf(deployment, quorumRequirements(goals, failures)), stepBudget(ANALYSIS_STEPS));
   });
   return result.ok ? result.value : undefined;
 }
 
 /** True if the product can drop an acknowledged write although no node fails, e.g. by last write wins. */
-export function dropsWrites(deployment: Deployment): boolean {
+export function dropsWrites(deployment: ProductProblem): boolean {
   return productFact('loses_nothing', '', deployment)?.holds === false;
 }
 
-export function requiredModel(problem: Deployment): 'linearizable' | 'causal' {
+export function requiredModel(problem: ProductProblem): 'linearizable' | 'causal' {
   return consistencyOf(problem) === 'causal' ? 'causal' : 'linearizable';
 }
 
 /** The reason why clients do not get the required model. Undefined if they do, or if the goal is about something else. */
-export function unmetConsistency(deployment: Deployment, goal: Goal): string | undefined {
+export function unmetConsistency(deployment: ProductProblem, goal: Goal): string | undefined {
   if (goal !== 'consistency' && goal !== 'fresh_reads') return undefined;
-  const { system = '', settings = {}, nodes = TOLERANT_NODES_MIN } = deployment;
+  const { product, nodes = TOLERANT_NODES_MIN } = deployment;
   const model = requiredModel(deployment);
-  const analysis = clientGuarantees(resolveProduct(system, 'replication'), settings, nodes);
+  const analysis = clientGuarantees(product, nodes);
   const violation = analysis?.violates.find((each) => each.model === model);
   return goal === 'fresh_reads' && violation?.needsFault === true ? undefined : violation?.because;
 }

@@ -1,23 +1,22 @@
 /** Restates a generic solution for the named product, from its replication rules and its timeouts. */
 
-import { resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
-import type { ProductFacet } from '../../../src/catalog/products/product.ts';
+import { failoverOf } from '../../../src/deployment/failover.ts';
+import { deploymentReport } from '../../../src/deployment/report.ts';
+import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { withRelease } from '../../../src/kernel/fact.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import type { Coverage } from '../../../src/kernel/verdict.ts';
 import type { Claim } from '../../../src/runtime/schemas/claim.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution, SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
-import { analyzeDeployment, type DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
+import { deploymentOf, nativeSettingsOf, type ProductProblem, situationOf } from '../problem.ts';
 import { productUsesProtocol } from '../solution/answer.ts';
 import { distancesOf } from '../solution/distances.ts';
 import type { Plan } from '../solution/plan.ts';
 import { describeWait, replicaWait } from '../solution/replica-wait.ts';
 import { lossScenario } from '../solution/scenarios.ts';
 import type { ProductFindings } from './answer.ts';
-import { type Deployment, nativeSettingsOf } from './deployment-rules.ts';
-import { designOutage, failoverConfiguration, failoverOf, failoverScenario } from './failover.ts';
+import { designOutage, failoverConfiguration, failoverScenario, timingFields } from './failover.ts';
 import { dropsWrites, requiredModel } from './goals.ts';
 import { productNextCalls } from './next-calls.ts';
 import type { ProductDesign } from './search.ts';
@@ -28,33 +27,32 @@ type Solution = Omit<
   'reproduce' | 'summary' | 'assumptions' | 'next_steps' | keyof Coverage | 'verdict'
 >;
 type GenericSolution = Solution & { readonly configuration: SolutionConfiguration };
-type Product = ProductFacet<'replication'>;
 
 /** True if the design describes the named product: it runs that protocol, in one group of all nodes. */
-export function matchesDesign(problem: DistributedProblem, plan: Plan, situation: DeploymentAnalysis): boolean {
+export function matchesDesign(problem: ProductProblem, plan: Plan, situation: DeploymentAnalysis): boolean {
   return runsDesignProtocol(problem, plan) && situation.layout === undefined;
 }
 
-export function runsDesignProtocol(problem: DistributedProblem, { group, layer }: Plan): boolean {
-  const product = resolveProduct(problem.system ?? '', 'replication');
+export function runsDesignProtocol(problem: ProductProblem, { group, layer }: Plan): boolean {
+  const { product } = problem;
   return (
     productUsesProtocol(problem, group) &&
     layer === undefined &&
-    product.simulation?.(settingsOf(product, problem.settings), group.nodes).differs === undefined
+    product.simulation?.(product.values, group.nodes).differs === undefined
   );
 }
 
 /** `generic` is the configuration of the generic design. */
 export function productFindings(
-  problem: Deployment,
+  problem: ProductProblem,
   design: ProductDesign,
   situation: DeploymentAnalysis,
   generic: SolutionConfiguration,
 ): ProductFindings {
   const { deployment } = design;
   const sizes = sizesOf(generic, situation);
-  const detected = failoverOf(deployment);
-  const failover = sizes.failure_tolerance > 0 ? detected : undefined;
+  const detected = failoverOf(deployment.product, 2 * distancesOf(deployment).oneWayMs);
+  const failover = (situation.furtherFailures ?? sizes.failure_tolerance) > 0 ? detected : undefined;
   const acknowledgments = acknowledgmentsOf(deployment, situation.replicas ?? sizes.nodes);
   const distances = distancesOf(deployment);
   const wait =
@@ -65,13 +63,13 @@ export function productFindings(
       : acknowledgments && describeWait(wait, 'from leader to commit', distances);
   const configuration = {
     ...sizes,
-    ...(generic.election_timeout_min_ms !== undefined && detected?.timing),
+    ...(generic.election_timeout_min_ms !== undefined && detected && timingFields(detected)),
     ...defined({
       sites: deployment.sites,
       settings: nativeSettingsOf(deployment),
       write_latency_ms: wait?.minMs === undefined ? undefined : { min: wait.minMs, max: wait.maxMs },
     }),
-    ...(failover && failoverConfiguration(designOutage(design, failover, sizes.nodes))),
+    ...(failover && failoverConfiguration(designOutage({ ...deployment, nodes: sizes.nodes }, failover))),
   };
   return { problem, design, situation, configuration, failover, wait, latency };
 }
@@ -80,13 +78,13 @@ export function productSolution(generic: GenericSolution, plan: Plan, findings: 
   const { design, situation, configuration, failover } = findings;
   const { nodes } = plan.group;
   const problem = { ...design.deployment, nodes };
-  const product = resolveProduct(problem.system ?? '', 'replication');
+  const { product } = problem;
   const { title, facts } = product;
   const { failuresSurvived: failures = 0, layout = situation.formula } = situation;
   const isMatch = matchesDesign(problem, plan, situation);
   const performance = isMatch ? generic.performance_characteristics : unmodeledPerformance(title);
   const claims: Claim[] = isMatch ? generic.claims : [{ kind: 'survives_failures', failures }];
-  const outage = failover && designOutage(design, failover, configuration.nodes);
+  const outage = failover && designOutage({ ...problem, nodes: configuration.nodes }, failover);
   const rule = `the replication rule of ${title}`;
   return {
     ...generic,
@@ -114,13 +112,13 @@ export function productSolution(generic: GenericSolution, plan: Plan, findings: 
     }),
     configuration,
     failure_scenarios: [
-      ...scenariosOf(product, problem, situation),
+      ...scenariosOf(problem, situation),
       ...(failover === undefined
         ? []
         : [failoverScenario(problem, failover, design.met.includes('sites') ? 'The leader’s site' : 'The leader')]),
     ],
     premises: withRelease(facts, product.versions),
-    ...defined({ write_outage: outage }),
+    ...defined({ write_outage: outage, deployment: deploymentReport(deploymentOf(problem)) }),
     next_calls: productNextCalls(design, configuration, outage),
   };
 }
@@ -166,20 +164,21 @@ function openChecklist({ checklist }: Solution, title: string): Solution['checkl
 }
 
 function sizesOf(configuration: SolutionConfiguration, situation: DeploymentAnalysis): SolutionConfiguration {
-  const { failuresSurvived = 0, writeQuorum, readQuorum, replicas } = situation;
+  const { failuresSurvived = 0, writeQuorum, readQuorum, replicas, layout } = situation;
   return {
     nodes: configuration.nodes,
     failure_tolerance: failuresSurvived,
     quorum_size: writeQuorum,
     ...((readQuorum !== writeQuorum || 'read_quorum' in configuration) && { read_quorum: readQuorum }),
-    ...((replicas !== undefined || 'replicas' in configuration) && { replicas: replicas ?? configuration.nodes }),
+    ...((replicas !== undefined || ('replicas' in configuration && layout === undefined)) && {
+      replicas: replicas ?? configuration.nodes,
+    }),
   };
 }
 
 /** Follows the worst order of failures: the first, the last that is survived, and the one that stops the cluster. */
 function scenariosOf(
-  { title }: Product,
-  problem: DistributedProblem & { readonly nodes: number },
+  problem: ProductProblem & { readonly nodes: number },
   { fatalNodes }: DeploymentAnalysis,
 ): Solution['failure_scenarios'] {
   const counts = new Set(
@@ -187,7 +186,7 @@ function scenariosOf(
   );
   return [...counts].map((count) => ({
     scenario: lossScenario(count, problem.nodes),
-    behavior: analyzeDeployment({ ...problem, down: fatalNodes.slice(0, count) })?.sentences[0] ?? '',
-    recovery: `Follow the recovery procedure of ${title} (plan_recovery), starting with the nodes whose data is intact.`,
+    behavior: situationOf({ ...problem, down: fatalNodes.slice(0, count) })?.sentences[0] ?? '',
+    recovery: `Follow the recovery procedure of ${problem.product.title} (plan_recovery), starting with the nodes whose data is intact.`,
   }));
 }

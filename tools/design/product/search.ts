@@ -3,40 +3,47 @@
  * judged as `analyze_quorum` would judge it. The search keeps the caller's placement if settings suffice, and changes
  * the fewest settings. If no candidate meets every goal, it adds the goals one by one and skips the impossible ones.
  */
-import { productById, resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
-import { translateSettings } from '../../../src/catalog/products/settings.ts';
+
+import { substitutesFor } from '../../../src/catalog/products/catalog.ts';
+import { productRemedy } from '../../../src/deployment/consistency-remedy.ts';
+import { changeSettings, statedSettings, unconfigured, withSettings } from '../../../src/deployment/deployment.ts';
+import { longerTimers } from '../../../src/deployment/failover.ts';
+import { replicasOf } from '../../../src/deployment/guarantees.ts';
+import { minimize } from '../../../src/deployment/minimize.ts';
+import { readProduct } from '../../../src/deployment/read-product.ts';
+import { settingsDecidingSurvival } from '../../../src/deployment/survival/assumed-values.ts';
+import { modelOf } from '../../../src/deployment/survival/build-model.ts';
+import { candidateSettings } from '../../../src/deployment/survival/remedy.ts';
+import { withTimers } from '../../../src/deployment/timers.ts';
 import type { SettingValues } from '../../../src/engines/protocols/settings.ts';
 import { siteTolerantPlacement } from '../../../src/engines/quorum/placement.ts';
+import { stepBudget } from '../../../src/kernel/budget.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
-import { applyInputRules } from '../../../src/kernel/input-rules.ts';
 import type { VerdictStatus } from '../../../src/kernel/verdict.ts';
-import { productRemedy } from '../../analyze-consistency/product-remedy.ts';
-import { modelOf } from '../../analyze-quorum/build-model.ts';
-import { QUORUM_INPUT_RULES } from '../../analyze-quorum/input-rules.ts';
-import { minimize } from '../../analyze-quorum/layout-changes.ts';
-import { candidateSettings } from '../../analyze-quorum/remedy.ts';
-import { replicasOf } from '../review/products.ts';
+import { type ProductProblem, requestOf } from '../problem.ts';
+import { distancesOf } from '../solution/distances.ts';
 import { nodesOf } from '../solution/requirements.ts';
-import type { Deployment } from './deployment-rules.ts';
 import {
   failuresOf,
   type Goal,
   goalsOf,
   hasUncheckedReads,
-  quorumRequestOf,
+  quorumRequirements,
   requiredModel,
   verdictOn,
 } from './goals.ts';
 
 export interface ProductDesign {
   /** The problem with the settings and the placement of the design. */
-  readonly deployment: Deployment;
+  readonly deployment: ProductProblem;
   /** The settings that differ from the problem's. */
   readonly changed: SettingValues;
   readonly met: readonly Goal[];
   readonly unmet: readonly Goal[];
   /** False if the cluster is too large to search, so that other settings may meet the unmet goals. */
   readonly isSearched: boolean;
+  /** True if the members are farther apart than any timeouts of the product allow. */
+  readonly isTooDistant?: true;
 }
 
 type Candidate = Pick<ProductDesign, 'deployment' | 'changed'>;
@@ -46,7 +53,26 @@ const NODES_MAX = 30;
 const ADDED_NODES_MAX = 4;
 const SITES_MIN = 3;
 
-export function designFor(problem: Deployment): ProductDesign {
+export function designFor(problem: ProductProblem): ProductDesign {
+  const design = searchGoals(problem);
+  const { deployment, changed } = design;
+  // The caller of an outage asks about the cluster as it is.
+  const timers = problem.down === undefined ? timersForDistance(deployment) : undefined;
+  if (timers === undefined) return design;
+  if (Object.keys(timers).length === 0) return { ...design, isTooDistant: true };
+  const product = withTimers(deployment.product, timers);
+  return { ...design, deployment: { ...deployment, product }, changed: { ...changed, ...timers } };
+}
+
+/** As `longerTimers`, for the farthest members. */
+export function timersForDistance(problem: ProductProblem): SettingValues | undefined {
+  const nodes = sizeOf(problem);
+  return nodes < 2
+    ? undefined
+    : longerTimers(problem.product, 2 * distancesOf(problem).oneWayMs, Math.min(nodes, NODES_MAX));
+}
+
+function searchGoals(problem: ProductProblem): ProductDesign {
   const goals = goalsOf(problem);
   const given: Candidate = { deployment: problem, changed: {} };
   if (sizeOf(problem) > NODES_MAX) return { ...given, met: [], unmet: goals, isSearched: false };
@@ -63,21 +89,15 @@ export function designFor(problem: Deployment): ProductDesign {
   if (goals.includes('writes') && !met.includes('writes')) {
     const placed = { nodes: sizeOf(problem), ...best.deployment };
     const isLossy = verdictOn(placed, [...met, 'writes'], failuresOf(problem)) === 'violated';
-    best = (isLossy ? search(problem, met, { ...placed, settings: problem.settings }) : undefined) ?? best;
+    best = (isLossy ? search(problem, met, { ...placed, product: problem.product }) : undefined) ?? best;
   }
   return { ...best, met, unmet: goals.filter((goal) => !met.includes(goal)), isSearched: true };
 }
 
-const FOR_DATABASES = ['cockroachdb', 'mongodb', 'etcd'];
-const FOR_OTHERS = ['etcd', 'mongodb'];
-
 /** A product of a similar kind that meets every requirement of the problem. */
-export function otherProductFor(problem: Deployment): ProductDesign | undefined {
-  const { id } = resolveProduct(problem.system ?? '', 'replication');
-  const isSql = ['postgresql', 'mysql'].includes(productById(id).manages ?? id) || id.startsWith('mysql');
-  const { settings: _, timeouts: __, otherSettings: ___, ...requirements } = problem;
-  for (const system of (isSql ? FOR_DATABASES : FOR_OTHERS).filter((each) => each !== id)) {
-    const other = { ...requirements, system };
+export function otherProductFor(problem: ProductProblem): ProductDesign | undefined {
+  for (const system of substitutesFor(problem.product.id)) {
+    const other = { ...problem, product: readProduct({ system }).product, members: undefined };
     const goals = goalsOf(other);
     const found = hasUncheckedReads(other) ? undefined : search(other, goals);
     if (found !== undefined) return { ...found, met: goals, unmet: [], isSearched: true };
@@ -85,24 +105,27 @@ export function otherProductFor(problem: Deployment): ProductDesign | undefined 
   return undefined;
 }
 
-function sizeOf(problem: Deployment): number {
+function sizeOf(problem: ProductProblem): number {
   return nodesOf(problem) ?? 2 * failuresOf(problem) + 1;
 }
 
 /** With `lossyLayout`, searches only that layout, for settings that also leave the loss of writes undecided. */
-function search(problem: Deployment, required: readonly Goal[], lossyLayout?: Deployment): Candidate | undefined {
+function search(
+  problem: ProductProblem,
+  required: readonly Goal[],
+  lossyLayout?: ProductProblem,
+): Candidate | undefined {
   const goals: readonly Goal[] = lossyLayout === undefined ? required : [...required, 'writes'];
   const wanted = lossyLayout === undefined ? 'holds' : 'unknown';
   const failures = failuresOf(problem);
   for (const layout of lossyLayout === undefined ? layoutsOf(problem, goals) : [lossyLayout]) {
-    const given = translateSettings(resolveProduct(problem.system ?? '', 'replication'), layout.settings ?? {});
-    const apply = (entries: Entries): Deployment =>
-      entries.length === 0 ? layout : { ...layout, settings: { ...given, ...Object.fromEntries(entries) } };
+    const given = statedSettings(layout.product, ['given', 'implied']);
+    const apply = (entries: Entries): ProductProblem => changeSettings(layout, Object.fromEntries(entries));
     const passes = (entries: Entries): boolean =>
       verdictOn(apply(entries), goals, failures) === wanted &&
       (wanted === 'holds' || verdictOn(apply(entries), required, failures) === 'holds');
-    for (const settings of settingsToTry({ ...layout, settings: given }, goals, failures, wanted)) {
-      const entries = Object.entries(settings).filter(([name, value]) => String(value) !== given[name]);
+    for (const settings of settingsToTry(layout, goals, failures, wanted)) {
+      const entries = Object.entries(settings).filter(([name, value]) => String(value) !== String(given[name]));
       // Without a stated requirement, the caller's settings describe a deployment, and only omitted ones are chosen.
       if ((!hasRequirement(problem) && entries.some(([name]) => name in given)) || !passes(entries)) continue;
       const needed = minimize(entries, passes);
@@ -114,12 +137,12 @@ function search(problem: Deployment, required: readonly Goal[], lossyLayout?: De
 
 type Entries = readonly (readonly [string, SettingValues[string]])[];
 
-function hasRequirement(problem: Deployment): boolean {
+function hasRequirement(problem: ProductProblem): boolean {
   return problem.failure_tolerance !== undefined || goalsOf(problem).some((goal) => goal !== 'failures');
 }
 
 /** The caller's layout comes first. A given `nodes` is a limit, and the names in `down` fix the placement. */
-function* layoutsOf(problem: Deployment, goals: readonly Goal[]): Generator<Deployment> {
+function* layoutsOf(problem: ProductProblem, goals: readonly Goal[]): Generator<ProductProblem> {
   const { sites, nodes: limit, down } = problem;
   const size = sizeOf(problem);
   yield { ...problem, nodes: size };
@@ -137,7 +160,7 @@ function* layoutsOf(problem: Deployment, goals: readonly Goal[]): Generator<Depl
   for (const sizes of new Map(placements.map((each) => [each.join(), each])).values()) {
     const nodes = sizes.reduce((sum, each) => sum + each, 0);
     const placed = Object.fromEntries(sizes.map((each, index) => [names[index] ?? newSiteName(names), each]));
-    if (nodes === (limit ?? nodes)) yield { ...problem, nodes, sites: placed };
+    if (nodes === (limit ?? nodes)) yield { ...problem, nodes, sites: placed, members: undefined };
   }
 }
 
@@ -147,18 +170,18 @@ function newSiteName(names: readonly string[]): string {
 
 /** No change, and then each set of recommended settings, completed for reads and for values that decide the verdict. */
 function* settingsToTry(
-  layout: Deployment,
+  layout: ProductProblem,
   goals: readonly Goal[],
   failures: number,
   wanted: VerdictStatus,
 ): Generator<SettingValues> {
   yield {};
-  const request = quorumRequestOf(layout, goals, failures);
+  const request = requestOf(layout, quorumRequirements(goals, failures));
   const model = attempt(() => modelOf(request));
   const forSites = model.ok && goals.includes('sites') ? model.value.product?.rules.siteRemedy?.settings : undefined;
   const recommended = candidateSettings(request);
   // More copies cannot help a product that does not keep a write through one failure.
-  const usual = { ...layout, settings: { ...layout.settings, ...recommended[0] } };
+  const usual = changeSettings(layout, recommended[0] ?? {});
   const mayNeedCopies = goals.includes('writes') && verdictOn(usual, ['writes'], 1) === wanted;
   const sets = [
     {},
@@ -170,11 +193,12 @@ function* settingsToTry(
     const completed = attempt(() => {
       const forReads = {
         ...settings,
-        ...readSettings({ ...layout, settings: { ...layout.settings, ...settings } }, goals),
+        ...readSettings(changeSettings(layout, settings), goals),
       };
-      const changed = { ...request, settings: { ...layout.settings, ...forReads } };
-      const [passing] = applyInputRules(changed, QUORUM_INPUT_RULES).otherReadings;
-      return { ...forReads, ...(passing?.addedSettings as SettingValues | undefined) };
+      const deciding = settingsDecidingSurvival(changeSettings(request, forReads), stepBudget(Infinity));
+      const chosen = (deciding?.passing.choices ?? []).map((each) => each.designed ?? each.settings);
+      const all: SettingValues = Object.assign({}, forReads, ...chosen);
+      return statedSettings(withSettings(unconfigured(layout.product), all));
     });
     if (completed.ok) yield completed.value;
   }
@@ -185,13 +209,12 @@ function* settingsToTry(
  * this raises each smaller count to those values: alone, and together with the recommended counts.
  */
 function withMoreCopies(
-  { system = '', sites = {} }: Deployment,
+  { product: { settings }, sites = {} }: ProductProblem,
   base: SettingValues,
   failures: number,
 ): SettingValues[] {
   // A larger site does not need more: its replicas are spread, or the search moves its nodes.
   const lost = Math.max(failures, Math.min(2, Math.max(0, ...Object.values(sites))));
-  const { settings } = resolveProduct(system, 'replication');
   return (lost > 1 ? [lost, lost + 1] : []).flatMap((count) => {
     const names = settings
       .filter((each) => each.kind === 'integer' && Number(base[each.name] ?? each.default) < count && count <= each.max)
@@ -201,10 +224,9 @@ function withMoreCopies(
   });
 }
 
-function readSettings(layout: Deployment, goals: readonly Goal[]): SettingValues {
+function readSettings(layout: ProductProblem, goals: readonly Goal[]): SettingValues {
   if (!goals.includes('fresh_reads') && !goals.includes('consistency')) return {};
-  const product = resolveProduct(layout.system ?? '', 'replication');
-  const settings = settingsOf(product, layout.settings);
-  const replicas = replicasOf(product, settings, sizeOf(layout));
-  return productRemedy(product, settings, replicas, [requiredModel(layout)])?.settings ?? {};
+  const { product } = layout;
+  const replicas = replicasOf(product, sizeOf(layout));
+  return productRemedy(product, replicas, [requiredModel(layout)])?.settings ?? {};
 }

@@ -1,18 +1,13 @@
 /** The replicas that a product's leader waits for before it acknowledges a write. */
-import { resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
 import { majorityOf } from '../../../src/catalog/products/voting.ts';
+import type { ProductProblem } from '../problem.ts';
 import type { Acknowledgments } from '../solution/replica-wait.ts';
-import type { Deployment } from './deployment-rules.ts';
 
 const MAJORITY_PROTOCOLS = ['raft', 'zab', 'multi-paxos'];
 
 /** `replicas` is that of one item. Undefined if the model does not say which replicas a write waits for. */
-export function acknowledgmentsOf(
-  { system = '', settings }: Deployment,
-  replicas: number,
-): Acknowledgments | undefined {
-  const product = resolveProduct(system, 'replication');
-  const model = product.simulation?.(settingsOf(product, settings), replicas);
+export function acknowledgmentsOf({ product }: ProductProblem, replicas: number): Acknowledgments | undefined {
+  const model = product.simulation?.(product.values, replicas);
   const { protocol = product.protocol ?? '', settings: { write_copies: copies, acks, mode } = {} } = model ?? {};
   if (MAJORITY_PROTOCOLS.includes(protocol))
     return { replicas, count: Math.min(replicas, Number(copies ?? majorityOf(replicas))) - 1, areNearest: true };

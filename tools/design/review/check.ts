@@ -1,7 +1,7 @@
 /** The result of recomputing one claim of a solution. */
 
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
-import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
+import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
+import type { Problem } from '../problem.ts';
 import type { ClaimedSettings } from './settings.ts';
 
 export interface Check {
@@ -19,7 +19,7 @@ export interface Refutation {
 
 /** Facts from the problem and the configuration, against which claims are checked. */
 export interface ReviewContext {
-  readonly problem: DistributedProblem;
+  readonly problem: Problem;
   readonly settings: ClaimedSettings;
   /** The size of one replica group. Smaller than the cluster if the data is partitioned. */
   readonly nodes: number | undefined;

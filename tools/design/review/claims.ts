@@ -4,7 +4,12 @@
  */
 
 import { protocolCards } from '../../../src/catalog/knowledge/protocol-cards.ts';
-import { findProduct, productsNamedIn } from '../../../src/catalog/products/catalog.ts';
+import { productsNamedIn } from '../../../src/catalog/products/catalog.ts';
+import { unconfigured } from '../../../src/deployment/deployment.ts';
+import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
+import { withholdAssumed } from '../../../src/deployment/survival/assumed-values.ts';
+import type { SurvivalRequirements } from '../../../src/deployment/survival/request.ts';
+import { assumingVerdict } from '../../../src/deployment/survival/verdict.ts';
 import { availability } from '../../../src/engines/availability/availability.ts';
 import { choose, node } from '../../../src/engines/quorum/expressions/expression.ts';
 import { quorumSizes } from '../../../src/engines/quorum/fault-model.ts';
@@ -12,15 +17,15 @@ import { createQuorumSystem } from '../../../src/engines/quorum/quorum-system.ts
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { attempt, fail } from '../../../src/kernel/failure.ts';
 import { formatNumber, formatPercent, plural } from '../../../src/kernel/format.ts';
+import { spellText } from '../../../src/kernel/text.ts';
 import type { VerdictStatus } from '../../../src/kernel/verdict.ts';
 import { type ClaimKind, findClaimKind, type ProposedClaim } from '../../../src/runtime/schemas/claim.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
-import { analyzeDeployment, type DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
-import { describeUndecided } from '../../analyze-quorum/undecided-claims.ts';
+import { requestOf, situationOf } from '../problem.ts';
 import { verdictOn } from '../product/goals.ts';
 import type { Refutation, ReviewContext } from './check.ts';
 import { productFact } from './products.ts';
-import { COORDINATED, hasSeveralParts, MAJORITY, MODULO, PRIMARY_BACKUP, RING } from './protocol-names.ts';
+import { COORDINATED, hasSeveralParts, INDEPENDENT, MAJORITY, MODULO, PRIMARY_BACKUP, RING } from './protocol-names.ts';
 import { QUALITIES } from './qualities.ts';
 import { refuteIndependentLoss, refuteOutage, refuteTolerance, refuteWriteOutage } from './sizes.ts';
 
@@ -77,11 +82,14 @@ export function checkClaims({ claims = [], protocol }: ProposedSolution, context
     const kind = findClaimKind(claim.kind);
     if (kind === undefined) return { path, claim: claim.kind, ...notChecked('the kind is unknown') };
     const checkTopology = TOPOLOGY_CLAIMS[kind];
-    if (checkTopology !== undefined)
-      return { path, claim: kind, ...unlessAssumed(checkTopology(context.situation), kind, context) };
+    if (checkTopology !== undefined) {
+      const result =
+        withoutMajority(context, protocol) ?? unlessAssumed(checkTopology(context.situation), kind, context);
+      return { path, claim: kind, ...result };
+    }
     const [field, check] = NUMERIC_CLAIMS[kind] ?? [];
     if (field === undefined || check === undefined) {
-      return { path, claim: kind, ...checkQuality(kind, protocol, context) };
+      return { path, claim: kind, ...unlessAssumed(checkQuality(kind, protocol, context), kind, context) };
     }
     const value = claim[field] ?? failMissingNumber(claim, `solution.${path}.${field}`, field);
     const result =
@@ -92,17 +100,41 @@ export function checkClaims({ claims = [], protocol }: ProposedSolution, context
   });
 }
 
-/** A claim about a product's availability does not hold on a setting that the problem omits. */
-function unlessAssumed(result: ClaimResult, kind: ClaimKind, { problem }: ReviewContext, failures = 0): ClaimResult {
-  const requirements: Partial<Record<ClaimKind, Parameters<typeof describeUndecided>[1]>> = {
-    survives_failures: { down: undefined, failure_tolerance: failures },
-    survives_site_loss: { down: undefined, survive: ['zone'] },
-    writable_now: {},
+/** Without a product, the loss of nodes is computed for majorities. */
+function withoutMajority({ problem, isIndependent }: ReviewContext, protocol: string): ClaimResult | undefined {
+  return problem.product === undefined && isIndependent && INDEPENDENT.test(protocol)
+    ? notChecked('the protocol needs no majority')
+    : undefined;
+}
+
+/** A claim about a product's availability or durability has no verdict where `analyze_quorum` withholds one. */
+function unlessAssumed(
+  result: ClaimResult,
+  kind: ClaimKind,
+  { problem, settings }: ReviewContext,
+  failures = 0,
+): ClaimResult {
+  const requirements: Partial<Record<ClaimKind, SurvivalRequirements>> = {
+    survives_failures: { failure_tolerance: failures },
+    survives_site_loss: { survive: ['zone'] },
+    writable_now: { down: problem.down },
+    ...(result.verdict === 'holds' && { loses_nothing: { failure_tolerance: 1, no_write_loss: true } }),
   };
-  const requirement = result.verdict === 'holds' ? requirements[kind] : undefined;
-  const reason = requirement && describeUndecided(problem, requirement);
-  if (reason === undefined) return result;
-  return { ...notChecked('problem.settings lacks a value that decides it'), remarks: [reason] };
+  const requirement = requirements[kind];
+  if (problem.product === undefined || requirement === undefined || result.verdict === 'unknown') return result;
+  const request = requestOf(
+    { ...problem, nodes: problem.sites ? undefined : (settings.nodes?.value ?? problem.nodes) },
+    requirement,
+  );
+  const budget = stepBudget(Infinity);
+  const reason = withholdAssumed(request, budget)[0]?.undecided?.reason;
+  if (reason !== undefined)
+    return { ...notChecked('problem.settings lacks a value that decides it'), remarks: [spellText(reason)] };
+  const verdict = assumingVerdict(request, budget);
+  // The clients of a lost site can stop, although the product survives that loss.
+  if (verdict === 'holds' && kind === 'survives_site_loss') return { ...result, verdict };
+  const isOpen = result.verdict === 'holds' && verdict === 'unknown';
+  return isOpen ? notChecked('analyze_quorum has no verdict on these settings, and says why') : result;
 }
 
 const QUORUM_CLAIMS: ReadonlySet<ClaimKind> = new Set(['survives_failures', 'stops_at_failures', 'available']);
@@ -115,7 +147,7 @@ function withoutQuorum(kind: ClaimKind, protocol: string, context: ReviewContext
     MAJORITY.test(protocol) ||
     problem.problem_type === 'consensus' ||
     faultModel === 'byzantine' ||
-    (problem.system ?? settings.quorum ?? settings.writeQuorum) !== undefined;
+    (problem.product ?? settings.quorum ?? settings.writeQuorum) !== undefined;
   if (!QUORUM_CLAIMS.has(kind) || hasQuorum) return undefined;
   if (problem.problem_type === 'transaction')
     return notChecked(
@@ -133,17 +165,18 @@ function unlikeProduct(kind: ClaimKind, protocol: string, context: ReviewContext
   const usesMajority =
     kind === 'stops_at_failures' ||
     kind === 'available' ||
-    (kind === 'survives_failures' && problem.system === undefined);
+    (kind === 'survives_failures' && problem.product === undefined);
   // An explicit write quorum replaces the product's default.
   if (!usesMajority || context.settings.writeQuorum !== undefined || nodes === undefined || nodes < 1) return undefined;
   const generic = quorumSizes({ faultModel, nodeCount: nodes }).failureTolerance;
-  for (const { id, title } of productsNamedIn(protocol, 'replication')) {
-    const settings = findProduct(problem.system ?? '', 'replication')?.id === id ? problem.settings : undefined;
-    const analysis = attempt(() => analyzeDeployment({ problem_type: 'replication', system: id, nodes, settings }));
+  for (const named of productsNamedIn(protocol, 'replication')) {
+    const { title } = named;
+    const { product = unconfigured(named), members } = problem.product?.id === named.id ? problem : {};
+    const analysis = attempt(() => situationOf({ problem_type: 'replication', product, members, nodes }));
     const tolerance = analysis.ok ? analysis.value?.failuresSurvived : undefined;
     if (tolerance === undefined || tolerance === generic) continue;
     return notChecked(
-      `${title} on ${plural(nodes, 'node')} survives ${plural(tolerance, 'failure')} with ${settings === undefined ? 'its default' : 'these'} settings, unlike one majority quorum. Use analyze_quorum`,
+      `${title} on ${plural(nodes, 'node')} survives ${plural(tolerance, 'failure')} with ${product.isTypical ? 'its default' : 'these'} settings, unlike one majority quorum. Use analyze_quorum`,
     );
   }
   return undefined;
@@ -185,11 +218,11 @@ function checkQuality(kind: ClaimKind, protocol: string, context: ReviewContext)
 
 /** Undefined unless the solution uses the problem's product, and `analyze_quorum` confirms `no_write_loss` for it. */
 function confirmDurability(protocol: string, { problem, situation, settings }: ReviewContext): ClaimResult | undefined {
-  const product = findProduct(problem.system ?? '', 'replication');
+  const { product } = problem;
   const failures = situation?.failuresSurvived ?? 0;
   const isUsed = productsNamedIn(protocol, 'replication').some(({ id }) => id === product?.id);
-  if (!isUsed || failures === 0) return undefined;
-  const deployment = { ...problem, nodes: settings.nodes?.value ?? problem.nodes };
+  if (product === undefined || !isUsed || failures === 0) return undefined;
+  const deployment = { ...problem, product, nodes: settings.nodes?.value ?? problem.nodes };
   if (verdictOn(deployment, ['failures', 'writes'], failures) !== 'holds') return undefined;
   const computed = `with these settings, every acknowledged write survives ${plural(failures, 'node failure')}`;
   return claimResult(true, computed, "the product's rules for votes and acknowledgments");
@@ -216,10 +249,10 @@ const NODES_UNKNOWN = notChecked('the number of replicas is unknown. Set configu
 function checkSurvival(failures: number, context: ReviewContext): ClaimResult {
   const { nodes, faultModel, isIndependent, settings, problem, situation } = context;
   if (nodes === undefined || nodes < 1) return NODES_UNKNOWN;
-  if (problem.system !== undefined && situation?.failuresSurvived !== undefined) {
+  if (problem.product !== undefined && situation?.failuresSurvived !== undefined) {
     const scope = situation.scopeClauses.map((clause) => `. Assumed: ${clause}`).join('');
     const size = settings.nodes?.value ?? problem.nodes ?? nodes;
-    const computed = `${problem.system} with ${plural(size, 'node')} and these settings survives ${plural(situation.failuresSurvived, 'failure')}${scope}`;
+    const computed = `${problem.product.name} with ${plural(size, 'node')} and these settings survives ${plural(situation.failuresSurvived, 'failure')}${scope}`;
     const evidence = "the product's rules for votes and acknowledgments";
     return claimResult(failures <= situation.failuresSurvived, computed, evidence);
   }

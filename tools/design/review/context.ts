@@ -1,14 +1,13 @@
 /** Builds the context in which claims are checked: the problem, the configuration and the class of the protocol. */
 
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
-import { analyzeDeployment } from '../../analyze-quorum/deployment.ts';
+import { type Problem, situationOf } from '../problem.ts';
 import { consistencyOf, nodesOf } from '../solution/requirements.ts';
 import type { ReviewContext } from './check.ts';
 import { COORDINATED, INDEPENDENT } from './protocol-names.ts';
 import { claimedSettings } from './settings.ts';
 
-export function reviewContext(input: DistributedProblem, solution: ProposedSolution): ReviewContext {
+export function reviewContext(input: Problem, solution: ProposedSolution): ReviewContext {
   const problem = { ...input, nodes: nodesOf(input) };
   const settings = claimedSettings(solution, problem.nodes);
   const clusterSize = settings.nodes?.value ?? problem.nodes;
@@ -18,9 +17,9 @@ export function reviewContext(input: DistributedProblem, solution: ProposedSolut
   return {
     problem,
     situation:
-      clusterSize === undefined && problem.system === undefined
+      clusterSize === undefined && problem.product === undefined
         ? undefined
-        : analyzeDeployment({ ...problem, nodes: clusterSize }),
+        : situationOf({ ...problem, nodes: clusterSize }),
     settings,
     nodes,
     faultModel: problem.network_assumptions?.byzantine_tolerance === true ? 'byzantine' : 'crash',
@@ -30,6 +29,6 @@ export function reviewContext(input: DistributedProblem, solution: ProposedSolut
 }
 
 /** Whether replicas must coordinate before they respond. */
-export function mustAgree(problem: DistributedProblem): boolean {
+export function mustAgree(problem: Problem): boolean {
   return problem.problem_type === 'consensus' || consistencyOf(problem) === 'linearizable';
 }

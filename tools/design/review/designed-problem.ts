@@ -1,36 +1,41 @@
 /** Applies the product settings and the placement of a solution to its problem, because its claims are about those. */
-import { findProduct } from '../../../src/catalog/products/catalog.ts';
-import { translateSettings } from '../../../src/catalog/products/settings.ts';
+
+import { statedSettings, withSettings } from '../../../src/deployment/deployment.ts';
+import { configureProduct } from '../../../src/deployment/read-product.ts';
+import { splitTimers, withTimers } from '../../../src/deployment/timers.ts';
+import { requireModeled } from '../../../src/deployment/unmodeled-settings.ts';
 import type { SettingValues } from '../../../src/engines/protocols/settings.ts';
 import { fail, renderReceived } from '../../../src/kernel/failure.ts';
-import { applyInputRules } from '../../../src/kernel/input-rules.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { sitesField } from '../../../src/runtime/schemas/system.ts';
-import { DEPLOYMENT_RULES, type Deployment } from '../product/deployment-rules.ts';
+import type { Problem } from '../problem.ts';
+import { DESIGN_TOPICS } from '../read-problem.ts';
 
 export interface DesignedProblem {
-  readonly problem: Deployment;
+  readonly problem: Problem;
   /** The solution without the parts of its configuration that the problem now has. */
   readonly solution: ProposedSolution;
   /** True if the solution has a setting that the model lacks, and that can change the outcome. */
   readonly isUndecided: boolean;
 }
 
-export function designedProblem(problem: Deployment, solution: ProposedSolution): DesignedProblem {
-  const product = findProduct(problem.system ?? '', 'replication');
+export function designedProblem(problem: Problem, solution: ProposedSolution): DesignedProblem {
+  const { product } = problem;
   const { settings, sites, ...others } = solution.configuration ?? {};
   if (product === undefined || (settings ?? sites) === undefined) return { problem, solution, isUndecided: false };
-  const own = { problem_type: problem.problem_type, system: problem.system, settings: recordOf(settings) };
-  const { input, undecided } = applyInputRules<Deployment>(own, DEPLOYMENT_RULES);
-  const declared = (values: SettingValues = {}): SettingValues => translateSettings(product, values);
+  const own = configureProduct(product, product.name, recordOf(settings)).product;
+  const { timers, others: unread } = splitTimers(product.detector, own.otherSettings);
+  const placed = sites === undefined ? problem.sites : sitesOf(sites);
+  const isMoved = JSON.stringify(placed) !== JSON.stringify(problem.sites);
   return {
     problem: {
       ...problem,
-      settings: { ...declared(problem.settings), ...declared(input.settings) },
-      sites: sites === undefined ? problem.sites : sitesOf(sites),
+      product: withTimers(withSettings(product, statedSettings(own, ['given'])), timers),
+      sites: placed,
+      members: isMoved ? undefined : problem.members,
     },
     solution: { ...solution, configuration: others },
-    isUndecided: undecided.length > 0,
+    isUndecided: requireModeled(product, unread, DESIGN_TOPICS).undecided !== undefined,
   };
 }
 
@@ -39,7 +44,7 @@ function recordOf(settings: unknown = {}): SettingValues {
   return failOn('settings', settings, '{"w":"majority"}');
 }
 
-function sitesOf(sites: unknown): Deployment['sites'] {
+function sitesOf(sites: unknown): Problem['sites'] {
   return sitesField.safeParse(sites).data ?? failOn('sites', sites, '{"paris":2,"rome":2,"oslo":1}');
 }
 

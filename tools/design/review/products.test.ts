@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest';
 import { stepBudget } from '../../../src/kernel/budget.ts';
+import { applyInputRules } from '../../../src/kernel/input-rules.ts';
 import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import { proposedSolutionSchema } from '../../../src/runtime/schemas/solution.ts';
+import { PROBLEM_RULES } from '../read-problem.ts';
 import { reviewSolution } from '../review.ts';
 
 function verdicts(protocol: string, overrides: Partial<DistributedProblem>, ...kinds: string[]): string[] {
   const problem: DistributedProblem = { problem_type: 'replication', nodes: 3, failure_tolerance: 1, ...overrides };
   const solution = proposedSolutionSchema.parse({ protocol, claims: kinds.map((kind) => ({ kind })) });
-  const { claims, verdict } = reviewSolution(problem, solution, { budget: stepBudget(10_000_000), progress: () => {} });
+  const { claims, verdict } = reviewSolution(applyInputRules(problem, PROBLEM_RULES).input, solution, {
+    budget: stepBudget(10_000_000),
+    progress: () => {},
+  });
   return [...claims.map((claim) => claim.verdict), verdict];
 }
 
@@ -46,7 +51,10 @@ test('reports timeouts that are valid for Raft but rejected by the product', () 
   const violationsOf = (heartbeat_interval_ms: number) => {
     const configuration = { heartbeat_interval_ms, election_timeout_min_ms: 1600 };
     const solution = proposedSolutionSchema.parse({ protocol: 'Raft', configuration });
-    return reviewSolution(problem, solution, { budget: stepBudget(10_000_000), progress: () => {} }).violations;
+    return reviewSolution(applyInputRules(problem, PROBLEM_RULES).input, solution, {
+      budget: stepBudget(10_000_000),
+      progress: () => {},
+    }).violations;
   };
   expect(violationsOf(320)).toEqual([]);
   expect(violationsOf(321)).toMatchObject([

@@ -5,9 +5,11 @@
  *
  * Rounded numbers match. Timeouts and retries are design choices and have their own checks.
  */
+
+import { canonicalJson } from '../../../src/kernel/canonical-json.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
-import type { Deployment } from '../product/deployment-rules.ts';
+import type { Problem } from '../problem.ts';
 import type { SolveContext } from '../solution/plan.ts';
 import { solve } from '../solve.ts';
 import type { Check, ReviewContext } from './check.ts';
@@ -23,7 +25,7 @@ export interface ClassifiedSentences {
 
 /** `problem` is the one that was solved. That of the context has the settings and the placement of the solution. */
 export function classifySentences(
-  problem: Deployment,
+  problem: Problem,
   solution: ProposedSolution,
   context: ReviewContext,
   solveContext: SolveContext,
@@ -43,7 +45,7 @@ export function classifySentences(
 }
 
 function compare(
-  problem: Deployment,
+  problem: Problem,
   solution: ProposedSolution,
   context: ReviewContext,
   solveContext: SolveContext,
@@ -66,7 +68,8 @@ function compare(
       }
       const computed = unmatched.find((each) => contradicts(claim, each, configuredMs));
       if (computed === undefined) {
-        return { checks: [], unread: quoted.some((text) => text.includes(claim)) ? [] : [{ path, text: claim }] };
+        const isClaim = !claim.startsWith('Assumed: ') && !quoted.some((text) => text.includes(claim));
+        return { checks: [], unread: isClaim ? [{ path, text: claim }] : [] };
       }
       const refutation = { computed, evidence: 'solve_problem on the same problem' };
       return { checks: [{ path, claim, refutation }], unread: [] };
@@ -77,6 +80,7 @@ function compare(
     unread: [
       ...unknownProtocol(solution, context, isSolved ? solved.value.solution.protocol : undefined),
       ...unknownSettings(solution, settings, (isSolved ? solved.value.solution.configuration : undefined) ?? {}),
+      ...otherOutage(solution, isSolved ? solved.value.solution : {}),
       ...classified.flatMap(({ unread }) => unread),
     ],
   };
@@ -95,6 +99,14 @@ function unknownProtocol(
   return isKnown && !isInconclusive ? [] : [{ path: 'protocol', text: protocol }];
 }
 
+function otherOutage(
+  { write_outage: claimed }: ProposedSolution,
+  generated: { readonly write_outage?: unknown },
+): ClaimedText[] {
+  const isSame = claimed === undefined || canonicalJson(claimed) === canonicalJson(generated.write_outage ?? {});
+  return isSame ? [] : [{ path: 'write_outage', text: 'it differs from the outage that solve_problem gives' }];
+}
+
 function unknownSettings(
   { configuration = {} }: ProposedSolution,
   settings: ReviewContext['settings'],
@@ -107,7 +119,9 @@ function unknownSettings(
       const path = `configuration.${name}${field === '' ? '' : `.${field}`}`;
       const expected =
         field === '' ? generated[name] : (generated[name] as Record<string, unknown> | undefined)?.[field];
-      return checkedPaths.has(path) || each === expected ? [] : [{ path, text: String(each) }];
+      // The check of a retry policy does not compare it with the product's outage.
+      const isChecked = checkedPaths.has(path) && !(name === 'retry' && 'outage_ms' in generated);
+      return isChecked || each === expected ? [] : [{ path, text: String(each) }];
     });
   });
 }

@@ -2,22 +2,23 @@
  * An election timeout must exceed the heartbeat interval and the round trip, or healthy leaders are deposed.
  */
 
-import { findProduct, resolveProduct } from '../../../src/catalog/products/catalog.ts';
+import { formatSettings } from '../../../src/catalog/products/settings.ts';
+import { ruleText } from '../../../src/deployment/timers.ts';
 import type { DurationFormula } from '../../../src/engines/elections/election-system.ts';
 import { fitSettings } from '../../../src/engines/elections/fitted-settings.ts';
-import { attempt } from '../../../src/kernel/failure.ts';
-import { ruleText } from '../../tune-timeouts/warnings.ts';
+import { hasProduct, type Problem } from '../problem.ts';
+import { timersForDistance } from '../product/search.ts';
 import type { Check, ReviewContext } from './check.ts';
 
 export function checkTimeouts({ settings, problem }: ReviewContext): Check[] {
   const { electionMinMs: min, electionMaxMs: max, heartbeatMs: heartbeat } = settings;
   const oneWayMs = problem.network_assumptions?.latency_ms;
-  if (min === undefined) return [];
-  const checks: Check[] = [];
+  const checks = checkProductTimers(problem);
+  if (min === undefined) return checks;
   const add = (claim: string, holds: boolean, computed: string, evidence: string): void => {
     checks.push({ path: min.path, claim, refutation: holds ? undefined : { computed, evidence } });
   };
-  const model = findProduct(problem.system ?? '', 'elections');
+  const model = problem.product?.detector;
   const isRandomized = model === undefined || model.timeoutMax !== undefined;
   if (max !== undefined && isRandomized) {
     add(
@@ -46,16 +47,32 @@ export function checkTimeouts({ settings, problem }: ReviewContext): Check[] {
   return [...checks, ...checkProductRules({ settings, problem })];
 }
 
+/** A cluster that keeps deposing its leader survives nothing, whatever the solution claims. */
+function checkProductTimers(problem: Problem): Check[] {
+  const timers = hasProduct(problem) && problem.down === undefined ? timersForDistance(problem) : undefined;
+  if (timers === undefined) return [];
+  const advice = Object.keys(timers).length === 0 ? 'no values are long enough' : `set ${formatSettings(timers)}`;
+  const refutation = {
+    computed: `they are too short, so live members are suspected: ${advice}`,
+    evidence: 'tune_timeouts',
+  };
+  return [
+    {
+      path: 'configuration.settings',
+      claim: `the timeouts of ${problem.product?.title} suit the round trips`,
+      refutation,
+    },
+  ];
+}
+
 /**
  * Checks the product's own constraints. For example, etcd does not start unless the election timeout is at least five
  * heartbeats.
  */
 function checkProductRules({ settings, problem }: Pick<ReviewContext, 'settings' | 'problem'>): Check[] {
   const { electionMinMs: timeout, heartbeatMs: heartbeat } = settings;
-  const { system: name } = problem;
-  const product = name === undefined ? undefined : attempt(() => resolveProduct(name, 'elections'));
-  if (timeout === undefined || heartbeat === undefined || product?.ok !== true) return [];
-  const system = product.value;
+  const system = problem.product?.detector;
+  if (timeout === undefined || heartbeat === undefined || system === undefined) return [];
   // The timeout of a member with an external coordinator is a session, and not an election timeout.
   if (system.hasExternalCoordinator && system.rules.length === 0) return [];
   const timeoutName = soleSetting(system.timeout);

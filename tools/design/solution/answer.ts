@@ -1,13 +1,12 @@
 /** The answer of a generic design, and the assumptions that a named product shares with it. */
 
-import { resolveProduct, settingsOf } from '../../../src/catalog/products/catalog.ts';
+import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
 import { type Answer, minor } from '../../../src/kernel/answer.ts';
 import { formatPercent, plural } from '../../../src/kernel/format.ts';
 import { roundSignificant } from '../../../src/kernel/rounding.ts';
 import type { Text } from '../../../src/kernel/text.ts';
 import type { Shortfall } from '../../../src/kernel/verdict.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
-import type { DeploymentAnalysis } from '../../analyze-quorum/deployment.ts';
+import type { Problem } from '../problem.ts';
 import { describeAssumedDistance, describeGivenDistance } from './distances.ts';
 import { fewerVoters, nextSteps } from './next-steps.ts';
 import { type Plan, scopeOf } from './plan.ts';
@@ -15,7 +14,7 @@ import type { ReplicaGroup } from './replica-group.ts';
 import type { Requirements } from './requirements.ts';
 
 export function designAnswer(
-  problem: DistributedProblem,
+  problem: Problem,
   plan: Plan,
   requirements: Requirements,
   situation: DeploymentAnalysis | undefined,
@@ -58,7 +57,7 @@ export function productDetails(
 
 /** The design is violated if it stops in the given outage, or else after the loss of a site. */
 export function designShortfall(
-  { sites = {}, down }: DistributedProblem,
+  { sites = {}, down }: Problem,
   { nodes, replicas, writeQuorum, sizes }: ReplicaGroup,
   situation: DeploymentAnalysis | undefined,
 ): Shortfall {
@@ -94,13 +93,8 @@ function detailsOf([first, ...others]: readonly Text[]): Answer['details'] {
 }
 
 /** True if the named product runs the protocol of the design. */
-export function productUsesProtocol(
-  { system: name, settings }: DistributedProblem,
-  { candidate, nodes }: ReplicaGroup,
-): boolean {
-  if (name === undefined) return false;
-  const product = resolveProduct(name, 'replication');
-  return (product.simulation?.(settingsOf(product, settings), nodes).protocol ?? product.protocol) === candidate.id;
+export function productUsesProtocol({ product }: Problem, { candidate, nodes }: ReplicaGroup): boolean {
+  return (product?.simulation?.(product.values, nodes).protocol ?? product?.protocol) === candidate.id;
 }
 
 /**
@@ -108,7 +102,7 @@ export function productUsesProtocol(
  * the worst placement of a group's replicas.
  */
 function describeDeployment(
-  { sites, down }: DistributedProblem,
+  { sites, down }: Problem,
   { nodes, replicas, writeQuorum, sizes, isSticky }: ReplicaGroup,
   situation: DeploymentAnalysis | undefined,
 ): readonly string[] {
@@ -151,7 +145,7 @@ function describeGuarantees({ group, layer }: Plan, { consistency, type }: Requi
 /** Smaller figures would overstate the assumption of independent failures. */
 const SHARE_MIN = 1e-6;
 
-function describePartitions({ network_assumptions: network }: DistributedProblem, plan: Plan): string[] {
+function describePartitions({ network_assumptions: network }: Problem, plan: Plan): string[] {
   const probability = network?.partition_probability;
   if (probability === undefined) return [];
   const share = 1 - plan.group.availability.write;

@@ -2,25 +2,27 @@
 import { acknowledgedCopies, placedGroup } from '../../../src/catalog/products/placement.ts';
 import type { ProductRules } from '../../../src/catalog/products/replication.ts';
 import { plainMembers } from '../../../src/catalog/products/voting.ts';
+import {
+  clusterDiagram,
+  type DiagramOrReason,
+  quorumDiagram,
+} from '../../../src/deployment/picture/cluster-diagram.ts';
+import { modelOf } from '../../../src/deployment/survival/build-model.ts';
+import { describeStructure } from '../../../src/deployment/survival/describe-structure.ts';
 import type { NodeState } from '../../../src/engines/audit/cluster.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { plural } from '../../../src/kernel/format.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
-import { modelOf } from '../../analyze-quorum/build-model.ts';
-import { deploymentRequest } from '../../analyze-quorum/deployment.ts';
-import { describeStructure } from '../../analyze-quorum/describe-structure.ts';
-import { clusterDiagram, type DiagramOrReason, quorumDiagram } from '../../analyze-quorum/picture/cluster-diagram.ts';
+import { type Problem, requestOf } from '../problem.ts';
 import type { Plan } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 
 const STRUCTURE_STEPS = 2_000_000;
 
-export function designDiagram(problem: DistributedProblem, { protocol, group }: Plan): DiagramOrReason {
-  const { system } = problem;
+export function designDiagram(problem: Problem, { protocol, group }: Plan): DiagramOrReason {
   const { nodes, replicas } = group;
-  const request = deploymentRequest({ ...problem, nodes });
+  const request = requestOf({ ...problem, nodes });
   const model = modelOf(request);
-  if (system !== undefined) {
+  if (problem.product !== undefined) {
     const structure = describeStructure(model, 1, stepBudget(STRUCTURE_STEPS));
     return quorumDiagram(request, { model, structure });
   }

@@ -3,7 +3,7 @@ import { regionRttMs } from '../../../src/engines/simulator/latency/region-rtt.t
 import { regionsOfSites, type SiteRegions } from '../../../src/engines/simulator/latency/site-regions.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
+import type { Problem } from '../problem.ts';
 
 const ONE_WAY_MS_DEFAULT = 1;
 
@@ -15,7 +15,7 @@ export interface Distances extends Partial<SiteRegions> {
   readonly unknown: readonly string[];
 }
 
-export function distancesOf({ sites = {}, network_assumptions: network }: DistributedProblem): Distances {
+export function distancesOf({ sites = {}, network_assumptions: network }: Problem): Distances {
   if (network?.latency_ms !== undefined) return { oneWayMs: network.latency_ms, unknown: [] };
   const found = regionsOfSites(sites);
   const names = Object.keys(sites);
@@ -27,7 +27,7 @@ export function distancesOf({ sites = {}, network_assumptions: network }: Distri
 }
 
 /** A sentence, if the distance of a site is unknown. Timeouts and outages rest on this assumption, and latencies do not. */
-export function describeAssumedDistance(problem: DistributedProblem): Text | undefined {
+export function describeAssumedDistance(problem: Problem): Text | undefined {
   const { oneWayMs, dataset, unknown } = distancesOf(problem);
   if (unknown.length === 0) return undefined;
   const assumption =
@@ -37,7 +37,7 @@ export function describeAssumedDistance(problem: DistributedProblem): Text | und
   return text`Assumed: ${assumption} (set ${arg('network_assumptions.latency_ms')}).`;
 }
 
-export function describeGivenDistance({ network_assumptions: network }: DistributedProblem): string | undefined {
+export function describeGivenDistance({ network_assumptions: network }: Problem): string | undefined {
   const oneWayMs = network?.latency_ms;
   return oneWayMs ? `The latency of ${oneWayMs} ms is one-way, so a round trip takes ${2 * oneWayMs} ms.` : undefined;
 }

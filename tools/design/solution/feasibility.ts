@@ -3,8 +3,7 @@
 import { fail } from '../../../src/kernel/failure.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { arg, text } from '../../../src/kernel/text.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
-import { analyzeDeployment } from '../../analyze-quorum/deployment.ts';
+import { type Problem, situationOf } from '../problem.ts';
 import type { Candidate } from './candidates.ts';
 import { type Requirements, requirementsOf } from './requirements.ts';
 
@@ -12,14 +11,14 @@ import { type Requirements, requirementsOf } from './requirements.ts';
  * A product with an external coordinator can survive the loss of half its nodes. The generic design cannot, so it drops
  * that tolerance instead of reporting the product's deployment as infeasible.
  */
-export function designRequirements(problem: DistributedProblem): Requirements {
+export function designRequirements(problem: Problem): Requirements {
   const requirements = requirementsOf(problem);
   const { nodes = Infinity, failures, consistency, faultModel } = requirements;
   const lacksMajority = consistency === 'linearizable' && faultModel === 'crash' && nodes <= 2 * failures;
-  if (problem.system === undefined || !lacksMajority) return requirements;
-  const { failuresSurvived = 0, scope } = analyzeDeployment({ ...problem, nodes }) ?? {};
+  if (problem.product === undefined || !lacksMajority) return requirements;
+  const { failuresSurvived = 0, scope } = situationOf({ ...problem, nodes }) ?? {};
   return failuresSurvived < failures
-    ? { ...requirements, productScope: scope }
+    ? { ...requirements, productScope: scope ?? '' }
     : requirementsOf({ ...problem, failure_tolerance: undefined });
 }
 
@@ -41,9 +40,11 @@ function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requ
   const needed = replicasPerFailure * failures + 1;
   const maxFailures = Math.floor((nodes - 1) / replicasPerFailure);
   const kind = faultModel === 'byzantine' ? 'Byzantine failure' : 'failure';
-  const weakerHint = isFeasibleWithEventual(candidate, nodes, requirements)
-    ? text` Or set ${arg('consistency_requirement', 'eventual')}, for which these nodes are enough.`
-    : '';
+  // A product's own quorums do not change with the requirement.
+  const weakerHint =
+    productScope === undefined && isFeasibleWithEventual(candidate, nodes, requirements)
+      ? text` Or set ${arg('consistency_requirement', 'eventual')}, for which these nodes are enough.`
+      : '';
   const thirdSiteHint =
     faultModel === 'crash' && failures > 1
       ? text` If the goal is to survive the loss of one of two sites, more nodes do not help: add a voter at a third site, e.g. ${arg('sites', { a: 2, b: 2, c: 1 })}.`
@@ -52,7 +53,7 @@ function failTooFewNodes(candidate: Candidate, nodes: number, requirements: Requ
     faultModel === 'crash' && requirements.type === 'replication' && nodes > failures
       ? ' These nodes are also enough for the data if a witness, an external store or an operator decides the failover, as with a primary and a standby.'
       : '';
-  const scope = productScope === undefined ? '' : `${productScope} `;
+  const scope = productScope ? `${productScope} ` : '';
   return fail('solution/infeasible', {
     message: `${plural(nodes, 'node')} cannot survive ${plural(failures, kind)}: ${theoremOf(candidate, requirements)}`,
     path: 'nodes',

@@ -3,9 +3,9 @@
  * saga's steps. The format is that of `prepare_handoff`, with the design as input and run IDs as evidence.
  */
 import type { Handoff } from '../../../src/runtime/schemas/handoff.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { prepareHandoff } from '../handoff.ts';
+import type { Problem } from '../problem.ts';
 
 interface Question {
   readonly to: string;
@@ -18,10 +18,11 @@ const QUEUES = { to: '06-message-queues', reason: 'This is about brokers and del
 
 /** Undefined if there is no follow-up question. */
 export function handoffOf(
-  { problem_type: type, system }: DistributedProblem,
+  { problem_type: type, product }: Problem,
   { protocol, summary, configuration, evidence, assumptions }: Omit<DistributedSolution, 'reproduce'>,
   reproduce: string,
 ): Handoff | undefined {
+  const system = product?.name;
   const question = questionAbout(type, protocol, system);
   if (question === undefined) return undefined;
   return prepareHandoff({
@@ -41,7 +42,7 @@ export function handoffOf(
 }
 
 function questionAbout(
-  type: DistributedProblem['problem_type'],
+  type: Problem['problem_type'],
   protocol: string,
   system: string | undefined,
 ): Question | undefined {

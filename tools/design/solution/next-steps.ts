@@ -4,7 +4,7 @@ import { defined } from '../../../src/kernel/defined.ts';
 import { plural } from '../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
 import type { NextCall } from '../../../src/runtime/schemas/common-fields.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
+import type { Problem } from '../problem.ts';
 import type { ReplicaGroup } from './replica-group.ts';
 import type { Requirements } from './requirements.ts';
 
@@ -17,7 +17,7 @@ export function nextSteps(group: ReplicaGroup, { failures }: Requirements): Text
 
 /** The sites and the outage describe all nodes, so they do not apply to a smaller group. */
 export function nextCalls(
-  { sites, down }: DistributedProblem,
+  { sites, down }: Problem,
   { nodes, replicas, sizes }: ReplicaGroup,
   { nodeAvailability, faultModel }: Requirements,
 ): NextCall[] {

@@ -4,7 +4,7 @@
 
 import { nodesAtSites } from '../../../src/catalog/products/nodes-at-sites.ts';
 import { quorumSizes } from '../../../src/engines/quorum/fault-model.ts';
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
+import type { Problem } from '../problem.ts';
 import { type Distances, distancesOf } from './distances.ts';
 
 /** Weakest first. A problem's `strong` means linearizable, or strictly serializable for transactions. */
@@ -12,7 +12,7 @@ export const CONSISTENCIES = ['eventual', 'causal', 'linearizable'] as const;
 export type Consistency = (typeof CONSISTENCIES)[number];
 
 export interface Requirements {
-  readonly type: DistributedProblem['problem_type'];
+  readonly type: Problem['problem_type'];
   /** If undefined, the minimum for the fault tolerance. */
   readonly nodes: number | undefined;
   readonly failures: number;
@@ -32,7 +32,7 @@ const FAILURES_DEFAULT_MAX = 3;
 const PARTITIONED_FAILURES_DEFAULT_MAX = 1;
 const PARTITION_PROBABILITY_DEFAULT = 0.01;
 
-export function requirementsOf(problem: DistributedProblem): Requirements {
+export function requirementsOf(problem: Problem): Requirements {
   const { problem_type: type, network_assumptions: network } = problem;
   const nodes = nodesOf(problem);
   const { latency_ms: latencyMs, partition_probability: partitionProbability } = network ?? {};
@@ -60,11 +60,11 @@ export function requirementsOf(problem: DistributedProblem): Requirements {
 }
 
 /** The explicit node count, or the sum over the sites. */
-export function nodesOf({ nodes, sites }: DistributedProblem): number | undefined {
+export function nodesOf({ nodes, sites }: Problem): number | undefined {
   return nodesAtSites(sites, nodes, 'nodes');
 }
 
-export function faultModelOf({ network_assumptions: network }: DistributedProblem): Requirements['faultModel'] {
+export function faultModelOf({ network_assumptions: network }: Problem): Requirements['faultModel'] {
   return network?.byzantine_tolerance === true ? 'byzantine' : 'crash';
 }
 
@@ -72,13 +72,13 @@ export function faultModelOf({ network_assumptions: network }: DistributedProble
 export function consistencyOf({
   problem_type: type,
   consistency_requirement: requested,
-}: Pick<DistributedProblem, 'problem_type' | 'consistency_requirement'>): Consistency {
+}: Pick<Problem, 'problem_type' | 'consistency_requirement'>): Consistency {
   if (requested === undefined) return type === 'conflict' ? 'eventual' : 'linearizable';
   return requested === 'strong' ? 'linearizable' : requested;
 }
 
 /** The default fault tolerance: the most failures that leave a quorum, up to a cap. */
-function defaultFailures(problem: DistributedProblem): number {
+function defaultFailures(problem: Problem): number {
   const { problem_type: type } = problem;
   const nodes = nodesOf(problem);
   if (nodes === undefined) return FAILURES_DEFAULT;

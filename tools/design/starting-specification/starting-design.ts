@@ -2,9 +2,9 @@
  * A starter specification: the core of a recommended design in TLA+, with its sizes filled in. It is deliberately
  * short, so that users can add the details of their system and check it with `check_specification`.
  */
-import type { DistributedProblem } from '../../../src/runtime/schemas/problem.ts';
 import type { Design } from '../../../src/runtime/schemas/solution.ts';
 import type { StartingSpecification } from '../../../src/runtime/schemas/starting-specification.ts';
+import type { Problem } from '../problem.ts';
 import { byzantineConsensus, consensus, convergence, partitionMove } from './replicated-data.ts';
 import type { Sizes, StartingDesign } from './template.ts';
 import { atomicCommit, saga, versionedWrites } from './transactions.ts';
@@ -44,10 +44,7 @@ const countOnlyTemplate = (design: Template['design']): Template => ({
 });
 
 /** Returns arguments for `check_specification`. */
-export function startingSpecification(
-  problem: DistributedProblem,
-  { protocol, configuration }: Design,
-): StartingSpecification {
+export function startingSpecification(problem: Problem, { protocol, configuration }: Design): StartingSpecification {
   const { nodes, replicas = nodes, quorum_size: quorum, failure_tolerance: failures } = configuration;
   const quorumsIntersect = quorum + (configuration.read_quorum ?? quorum) > replicas;
   const { design, nodesMax, reducedSizes } = templateFor(problem, protocol, quorumsIntersect, replicas < nodes);
@@ -63,7 +60,7 @@ export function startingSpecification(
 }
 
 function templateFor(
-  { problem_type: type, network_assumptions: network }: DistributedProblem,
+  { problem_type: type, network_assumptions: network }: Problem,
   protocol: string,
   quorumsIntersect: boolean,
   isPartitioned: boolean,

@@ -1,6 +1,7 @@
 import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { configuration } from './configuration.ts';
+import { consistencyRules } from './consistency-rules.ts';
 import { elections } from './elections.ts';
 import { log } from './log.ts';
 import { replication } from './replication.ts';
@@ -10,7 +11,7 @@ export const cassandra: Product = {
   aliases: ['apache-cassandra', 'datastax'],
   versions: ['5.0'],
   configuration,
-  replication,
+  replication: { ...replication, consistencyRules },
   elections,
   log,
   alsoFor: { replication: ['scylladb', 'scylla'], log: ['scylladb', 'scylla'] },

@@ -21,6 +21,7 @@ import {
 import type { Member, ProductRules, Replication, SimulationModel } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { atLeast, groupOf, majorityOf, running } from '../voting.ts';
+import { assumeRacks } from './layout.ts';
 
 const SOURCE = 'https://cassandra.apache.org/doc/5.0/cassandra/architecture/dynamo.html#tunable-consistency';
 
@@ -79,6 +80,7 @@ export const replication: Replication = {
     replication_strategy: sameAs('class'),
   },
   normalizeSettings,
+  layoutRules: [assumeRacks],
   recommended: { replication_factor: 3, write: 'QUORUM', read: 'QUORUM' },
   rules,
   consistency: ({ write, read }, replicas) => ({

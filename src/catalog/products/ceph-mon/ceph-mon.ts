@@ -11,7 +11,7 @@ const FULL_OSD: Explanation = {
 export const cephMon: Product = {
   title: 'Ceph monitors',
   aliases: ['ceph'],
-  replication,
+  replication: { ...replication, mayMean: ['ceph-osd'] },
   log: {
     rows: [
       ['election_started', '{about} calling monitor election'],

@@ -7,6 +7,7 @@ export const clickhouseKeeper: Product = {
   aliases: ['keeper'],
   replication: {
     settings: [],
+    isCoordinator: true,
     rules: (members) => ({
       ...majorityRules(members),
       servesStaleReads: true,

@@ -1,6 +1,8 @@
 import { choice, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fact } from '../../../kernel/fact.ts';
+import { arg, text } from '../../../kernel/text.ts';
 import { ON } from '../configuration.ts';
+import type { ConsistencyChange, ConsistencyQuestion } from '../consistency-rule.ts';
 import type { Member, ProductRules, Replication, RoleTraits } from '../replication.ts';
 import { atLeast, groupOf, majorityRules, STOPS, voters, withLocalReads } from '../voting.ts';
 
@@ -23,6 +25,7 @@ function parseDatastore(value: string): SettingValues {
 }
 
 export const replication: Replication = {
+  isCoordinator: true,
   settings: [
     choice('consistency', ['l', 's'])(
       'is the read mode: l is linearizable, s is serializable and served by any member',
@@ -47,6 +50,7 @@ export const replication: Replication = {
   combineRoles,
   rules,
   forwardsReads: true,
+  consistencyRules: [flagKubernetesCaches],
   consistency: ({ consistency }) => ({
     replication: 'consensus',
     reads: consistency === 's' ? 'any' : 'confirmed',
@@ -72,6 +76,11 @@ export const replication: Replication = {
     ),
   ],
 };
+
+function flagKubernetesCaches({ name }: ConsistencyQuestion): ConsistencyChange | undefined {
+  const remedy = text`For reads that bypass those caches, pass ${arg('system', 'etcd')}.`;
+  return /etcd/i.test(name) ? undefined : { doubt: 'the caches of Kubernetes are not modeled', remedy };
+}
 
 /** Resolves the ROLES column of `kubectl get nodes`, where `master` is the former name of `control-plane`. */
 function combineRoles(roles: readonly string[]): RoleTraits | undefined {

@@ -1,6 +1,8 @@
 import { corruptNode, type RunbookScope } from '../runbook-scope.ts';
 
 export const runbookScope: RunbookScope = {
+  // Kubernetes 1.17 is the first release with etcd 3.4.
+  hostVersions: { title: 'Kubernetes', major: 1, minorMin: 17 },
   symptoms: [
     { keywords: ['quota exceeded'], conclusive: /space-exceeded|\bnospace|^quota-exceeded$/, scenario: 'disk-full' },
     { keywords: ['permanently-removed'], scenario: 'member-lost' },

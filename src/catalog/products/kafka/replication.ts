@@ -5,6 +5,7 @@
 
 import type { Condition, ReplicaGroup } from '../../../engines/audit/cluster.ts';
 import { isMet } from '../../../engines/audit/conditions.ts';
+import type { LikelyValue } from '../../../engines/audit/status/status-format.ts';
 import { choice, flag, HOUR_MS, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
@@ -27,6 +28,7 @@ import { isBefore } from '../releases.ts';
 import type { Member, OpenSetting, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { atLeast, dataHolders, groupOf, hasMajority, inSync, majorityGroup, majorityOf, STOPS } from '../voting.ts';
+import { listControllers } from './layout.ts';
 
 const TRANSACTION_FACTOR = 'transaction.state.log.replication.factor';
 const TRANSACTION_MIN_ISR = 'transaction.state.log.min.isr';
@@ -78,7 +80,7 @@ export const replication: Replication = {
     'broker.rack': RACK.spelling,
     'rack.topologyKey': RACK.spelling,
   },
-  olderDefaults: { before: '3.0', settings: { acks: '1' } },
+  layoutRules: [listControllers],
   releases: [
     {
       release: '4.0',
@@ -95,7 +97,7 @@ export const replication: Replication = {
       productDefault: 1,
       values: (brokers, settings) => [usually(usualFactor(brokers, settings)), byDefault(1)],
     },
-    { name: 'acks' },
+    { name: 'acks', values: (_, __, release) => likelyAcks(release) },
   ],
   alternatives: [
     { settings: { 'process.roles': 'broker,controller' }, isAsLikely: true },
@@ -163,6 +165,12 @@ export const replication: Replication = {
     ),
   ],
 };
+
+/** The producers of an old cluster are often as old, but the release of a broker decides no setting of a client. */
+export function likelyAcks(release: string | undefined): LikelyValue[] {
+  const older = { value: '1', origin: 'the default of the Java client before 3.0' };
+  return isBefore(release, '3.0') === true ? [OPEN_ACKS.assumed, older] : [];
+}
 
 function usualFactor(brokers: number, settings: SettingValues): number {
   return Math.min(brokers, Math.max(USUAL_FACTOR, Number(settings['min.insync.replicas']) + 1));
@@ -294,7 +302,14 @@ function openSettings(spread: Spread, settings: SettingValues): OpenSetting[] {
     fitsDefaults &&
       settings[TRANSACTION_MIN_ISR] === 0 && {
         name: TRANSACTION_FACTOR,
-        assumed: { value: 0, origin: 'no transactions' },
+        assumed: {
+          value: 0,
+          origin: 'no transactions',
+          designed: {
+            [TRANSACTION_FACTOR]: spread.replicas,
+            [TRANSACTION_MIN_ISR]: Number(settings['min.insync.replicas']),
+          },
+        },
         other: byDefault(TRANSACTION_DEFAULTS.factor),
       },
   ];

@@ -14,6 +14,7 @@ import {
   unseenQuorumAdvice,
 } from '../../../engines/audit/status/status-format.ts';
 import { readTables } from '../../../engines/audit/status/tables.ts';
+import { present } from '../../../kernel/answer.ts';
 import { formatList, plural } from '../../../kernel/format.ts';
 import { OPEN_ACKS } from '../likely-values.ts';
 import { isBefore } from '../releases.ts';
@@ -21,6 +22,7 @@ import { plainMember } from '../voting.ts';
 import {
   controllerGroup,
   inSyncNeeds,
+  likelyAcks,
   partitionConditions,
   STRICT_MIN_ISR_SINCE,
   UNCLEAN_ELECTION,
@@ -79,6 +81,7 @@ export const status: StatusFormat = {
         isBefore(configured.release, STRICT_MIN_ISR_SINCE) === true ? REJECTED_WRITES : CAPPED_MIN_ISR,
       ),
     );
+    findings.gaps.push(...unseenGroups(configured, partitions, controllers.size > 0));
     if (controllers.size === 0) {
       findings.caveats.push(
         `Controllers and ZooKeeper are not covered: if they share these nodes, ${unseenQuorumAdvice(indexOf.size)}, or add kafka-metadata-quorum describe --replication.`,
@@ -93,6 +96,20 @@ export const status: StatusFormat = {
     return account;
   },
 };
+
+/** Settings can describe a group that the output omits, and that survives no failure. */
+function unseenGroups({ values }: ProductSettings, partitions: PartitionsByTopic, hasControllers: boolean): string[] {
+  const voters = Number(values['controller.quorum.voters']);
+  const hasOneCopy = values['offsets.topic.replication.factor'] === 1 && partitions.size > 0;
+  return present([
+    !hasControllers && voters > 0 && voters < 3
+      ? `controller.quorum.voters lists ${plural(voters, 'voter')}, so one failure stops the controller quorum. Add kafka-metadata-quorum describe --replication.`
+      : undefined,
+    hasOneCopy && !partitions.has(OFFSETS_TOPIC)
+      ? `offsets.topic.replication.factor is 1, so one failure can stop consumer groups. Add the partitions of ${OFFSETS_TOPIC}.`
+      : undefined,
+  ]);
+}
 
 function explainOffline(partitions: PartitionsByTopic): string[] {
   const offline = [...partitions.values()].flatMap((all) => all.filter(({ leader }) => leader === undefined));
@@ -277,7 +294,8 @@ function addPartitions(
     );
   if (!given.has('acks') && partitions.size > 0) {
     findings.assumptions.push('Producers are assumed to use acks=all.');
-    findings.assumedSettings.push(OPEN_ACKS);
+    const [assumed, other] = likelyAcks(release);
+    findings.assumedSettings.push(assumed && other ? { name: 'acks', assumed, other, isGuess: true } : OPEN_ACKS);
   }
   if (given.has('min.insync.replicas') && all.some(({ minIsr = defaultMinIsr }) => minIsr !== defaultMinIsr))
     findings.assumptions.push(

@@ -88,6 +88,7 @@ export const timeoutGuides: readonly TimeoutGuide[] = [
   { before: '3', unless: KRAFT_WORDS, fact: WITH_ZOOKEEPER, model: kafkaWithZooKeeper(18_000) },
   {
     words: ['zookeeper', 'zk'],
+    impliedBy: ['zookeeper.connect', ZK_SESSION],
     unless: ['kraft'],
     accepts: ['session', 'ms', 'using'],
     fact: WITH_ZOOKEEPER,

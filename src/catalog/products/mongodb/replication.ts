@@ -4,9 +4,10 @@
  */
 
 import type { PartialReplicationConfig } from '../../../engines/consistency/guarantees/replication-config.ts';
-import { choice, flag, type SettingValue, type SettingValues } from '../../../engines/protocols/settings.ts';
+import { choice, flag, integer, type SettingValue, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fact } from '../../../kernel/fact.ts';
 import { fail, renderReceived } from '../../../kernel/failure.ts';
+import { OFF, ON } from '../configuration.ts';
 import { byDefault, usually } from '../likely-values.ts';
 import type { Member, OpenSetting, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -24,6 +25,7 @@ import {
   STOPS,
   voters,
 } from '../voting.ts';
+import { listArbiters } from './layout.ts';
 
 const MEMBERS_MAX = 50;
 
@@ -43,15 +45,28 @@ export const replication: Replication = {
       'selects the members that serve reads',
     ),
     flag('causalConsistency', false)('runs the operations in a causally consistent client session'),
+    integer('arbiters', 0, [0, 6])('is the number of members that vote without data, unless the nodes have that role'),
   ],
   suggestedValues: { w: ['majority'] },
+  impliedByName: { psa: { arbiters: 1 } },
+  layoutSettings: ['arbiters'],
+  layoutRules: [listArbiters],
+  writeQuorumSetting: 'w',
   spellings: {
+    arbiter: (value) => ({ arbiters: ON.test(value) ? 1 : OFF.test(value) ? 0 : value }),
     writeConcern: sameAs('w'),
     'writeConcern.w': sameAs('w'),
     defaultWriteConcern: sameAs('w'),
     causallyConsistent: sameAs('causalConsistency'),
     readConcernLevel: sameAs('readConcern'),
   },
+  releases: [
+    {
+      release: '3.4',
+      source: 'https://www.mongodb.com/docs/v3.4/release-notes/3.4/',
+      adds: ['readConcern=linearizable'],
+    },
+  ],
   olderDefaults: { before: '5.0', settings: { w: 1 }, renamed: ['slaveDelay', 'secondaryDelaySecs'] },
   releaseNames: ['psmdb'],
   assumedDefaults: [{ name: 'w', isSetByRelease: true }],
@@ -68,7 +83,7 @@ export const replication: Replication = {
       check_quorum: true,
       // Above a majority, the model delays the commit, so a new leader's local reads would be stale.
       reads: readConcern === 'linearizable' || Number(w) > majorityOf(nodes) ? 'log' : 'local',
-      ...(Number(w) >= 0 && { write_copies: Math.max(1, Number(w)) }),
+      ...(Number(w) >= 0 && Number(w) !== majorityOf(nodes) && { write_copies: Math.max(1, Number(w)) }),
     },
     mechanisms: () => ({ timers: 'mongodb' }),
     differs: `the primary serves all reads, from committed data${Number(w) === 0 ? ', and w=0 runs as w=1, which loses fewer writes' : ''}`,

@@ -33,6 +33,7 @@ const ASYNCHRONOUS_FALLBACK = {
 };
 
 export const replication: Replication = {
+  hasFixedLeader: true,
   settings: [
     flag(SEMISYNC, false)('makes a commit wait until a replica has received it'),
     flag(REPLICA_ENABLED, true)('lets the replicas acknowledge commits'),

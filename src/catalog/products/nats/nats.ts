@@ -5,6 +5,7 @@
 import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { configuration } from './configuration.ts';
+import { consistencyRules } from './consistency-rules.ts';
 import * as explained from './log-explanations.ts';
 import { replication } from './replication.ts';
 
@@ -14,7 +15,7 @@ export const nats: Product = {
   title: 'NATS',
   aliases: ['jetstream'],
   configuration,
-  replication,
+  replication: { ...replication, consistencyRules },
   log: {
     rows: [
       ['process_started', 'Starting nats-server'],

@@ -6,6 +6,7 @@
 import type { PartialReplicationConfig } from '../../../engines/consistency/guarantees/replication-config.ts';
 import { choice, flag, HOUR_MS, integer, type SettingValues } from '../../../engines/protocols/settings.ts';
 import { fact } from '../../../kernel/fact.ts';
+import { singleServiceNode } from '../layout.ts';
 import {
   acknowledgedBy,
   COMMIT_LEVELS,
@@ -32,6 +33,7 @@ import {
   STOPS,
   serviceVoters,
 } from '../voting.ts';
+import { assumeExternalDcs } from './layout.ts';
 
 /** Linux's minimum retransmission timeout. */
 const TCP_RTO_MIN_MS = 200;
@@ -69,6 +71,7 @@ export const replication: Replication = {
   impliedByName: Object.fromEntries(
     ['kubernetes', 'k8s', 'operator', 'zalando'].map((word) => [word, { dcs: 'external' }]),
   ),
+  layoutRules: [assumeExternalDcs, singleServiceNode('demotes the primary')],
   roles: {
     standby_leader: { isLeader: true, isStandbyLeader: true },
     quorum_standby: { isLeader: false, isSynchronous: true },
@@ -208,7 +211,7 @@ function rules(members: readonly Member[], settings: SettingValues): ProductRule
       ...(mode !== 'off' && settings.synchronous_commit === 'remote_apply' ? [REMOTE_APPLY] : []),
       mode === 'off'
         ? 'Replication is asynchronous: a failover may lose the last commits, up to maximum_lag_on_failover.'
-        : 'Only a synchronous standby is promoted: if it fails together with the primary, there is no automatic failover.',
+        : 'Only a synchronous standby is promoted: if all of them fail together with the primary, there is no automatic failover.',
     ],
   };
 }

@@ -10,6 +10,7 @@ export const pd: Product = {
   versions: ['8.5'],
   aliases: ['placement-driver', 'tidb-pd'],
   replication: {
+    isCoordinator: true,
     ...singleRaftGroup(
       'the nodes are PD members (TiKV stores are not covered)',
       fact(

@@ -38,6 +38,13 @@ export const pgAutoFailover: Product = {
       ),
     ],
     roles: { monitor: { isLeader: false, holdsData: false } },
+    hasFixedLeader: true,
+    separateService: {
+      role: 'monitor',
+      servers: ['primary', 'secondary'],
+      count: () => 1,
+      describe: (servers) => `${plural(servers, 'PostgreSQL node')} (n1 is the primary) and a separate monitor`,
+    },
     rules,
     // The monitor promotes only a standby with every commit, which a majority of copies also ensures in the model.
     consistency: (settings, replicas) => ({

@@ -20,6 +20,7 @@ export const SIMULTANEOUS_FAILURES =
   'The failures are simultaneous. After a completed failover, list the remaining nodes with their new roles.';
 
 export const replication: Replication = {
+  hasFixedLeader: true,
   settings: [
     integer('num_sync', 0, [0, STANDBYS_MAX])('is the number in synchronous_standby_names, e.g. 1 for "ANY 1 (*)"'),
     {

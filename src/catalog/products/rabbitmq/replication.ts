@@ -66,6 +66,14 @@ export const replication: Replication = {
     const pauses = pausesMinority(settings);
     return {
       ...queues,
+      requires: [
+        ...(queues.requires ?? []),
+        {
+          isMet: settings.queue_type !== 'quorum' || isMirrored(settings) || isBefore(release, '3.8') !== true,
+          missing: `RabbitMQ ${release} has no quorum queues`,
+          remedy: 'upgrade, or describe classic queues with queue_type=classic',
+        },
+      ],
       groups: [...queues.groups, ...(pauses ? [nodeMajority(members)] : [])],
       ...(pauses && !hasMajority(members) && { extent: 'for all queues', isWorstCase: false }),
       outageNote: pauses

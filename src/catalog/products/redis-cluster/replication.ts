@@ -18,6 +18,7 @@ import { SHUTDOWN_OPTIONS, shutdownMechanisms, unsavedShutdown } from '../redis/
 import type { Member, ProductRules, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
 import { atLeast, candidates, groupOf, hasMajority, majorityOf, majorityVote, running, STOPS } from '../voting.ts';
+import { assumeMasters } from './layout.ts';
 
 const SOURCE = 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/';
 
@@ -35,6 +36,7 @@ export const replication: Replication = {
     flag('cluster-allow-reads-when-down', false)('lets running nodes serve reads while the cluster is down'),
     WAIT,
   ],
+  layoutRules: [assumeMasters],
   assumedDefaults: [{ name: 'cluster-replicas', impliedBy: ['masters'], values: () => [usually(1), byDefault(0)] }],
   spellings: {
     wait_replicas: sameAs('wait'),

@@ -1,6 +1,7 @@
 import { integer } from '../../../engines/protocols/settings.ts';
 import { fact } from '../../../kernel/fact.ts';
 import { plural } from '../../../kernel/format.ts';
+import { singleServiceNode } from '../layout.ts';
 import { redisConsistency, WAIT } from '../redis/consistency.ts';
 import type { Member, Replication } from '../replication.ts';
 import { sameAs } from '../settings.ts';
@@ -39,6 +40,17 @@ export const replication: Replication = {
     sentinel_count: sameAs('sentinels'),
   },
   roles: { sentinel: { holdsData: false } },
+  layoutRules: [
+    (layout) => (layout.settings.sentinels ? undefined : singleServiceNode('prevents any failover')(layout)),
+  ],
+  partitionedAs: { id: 'redis-cluster', nodesMin: 3 },
+  separateService: {
+    role: 'sentinel',
+    servers: ['master', 'replica'],
+    count: ({ sentinels }, servers) => Number(sentinels) || servers,
+    describe: (servers, count) =>
+      `${plural(servers, 'Redis server')} (n1 is the master) and ${count} Sentinels, which fail separately`,
+  },
   recommended: { quorum: 2 },
   rules: (members, { quorum, 'min-replicas-to-write': minReplicas, sentinels: given }) => {
     const hasListedSentinels = members.some(({ runsService }) => runsService === true);

@@ -8,6 +8,7 @@ import type { Member, ProductRules, Replication } from '../replication.ts';
 import { atLeast, candidates, dataHolders, groupOf, leaderOrAtLeast, majorityOf, STOPS } from '../voting.ts';
 
 export const replication: Replication = {
+  hasFixedLeader: true,
   witness: 'witness server',
   settings: [choice('failover', ['manual', 'automatic'])('says whether repmgrd promotes a standby')],
   alternatives: [

@@ -6,6 +6,7 @@ import { majorityRules } from '../voting.ts';
 const SOURCE = 'https://zookeeper.apache.org/doc/r3.9.4/zookeeperInternals.html';
 
 export const replication: Replication = {
+  isCoordinator: true,
   settings: [
     flag('sync', false)('makes the client call sync before it reads'),
     flag('reconfigEnabled', false)('allows a membership change with the reconfig command'),

@@ -25,6 +25,8 @@ export interface LikelyValue {
   readonly value: SettingValue;
   /** A noun phrase, e.g. "the default". */
   readonly origin?: string;
+  /** Replaces the value in a design, if the product does not accept it. */
+  readonly designed?: SettingValues;
 }
 
 /** An omitted setting for which one value is assumed, although another is the product's default or a usual choice. */
@@ -33,6 +35,8 @@ export interface AssumedSetting {
   readonly assumed: LikelyValue;
   readonly other: LikelyValue;
   readonly decidesOnlyWriteLoss?: true;
+  /** True if both values are as likely, so that a violation with only one of them is no verdict either. */
+  readonly isGuess?: true;
 }
 
 /** The cluster state parsed so far. A reader appends to it; conditions refer to indices in `nodes`. */

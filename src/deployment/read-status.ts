@@ -1,0 +1,221 @@
+/** Builds a cluster from the status output of the products, their configuration files and the topology. */
+
+import { resolveProduct } from '../catalog/products/catalog.ts';
+import type { ProductFacet } from '../catalog/products/product.ts';
+import type { AbsentSetting } from '../catalog/products/releases.ts';
+import { omitSettings } from '../catalog/products/settings.ts';
+import { releaseInSettings } from '../catalog/products/settings-version.ts';
+import { STATUS_FORMATS } from '../catalog/products/status-formats.ts';
+import type { Cluster, ReplicaGroup } from '../engines/audit/cluster.ts';
+import type { Damage, Listing } from '../engines/audit/status/account.ts';
+import { locateNodes, namesOf } from '../engines/audit/status/locate-nodes.ts';
+import { locationOf, matchingLines, type Source } from '../engines/audit/status/source.ts';
+import type { Findings, StatusFormat } from '../engines/audit/status/status-format.ts';
+import { type NamedLocation, readPairs, readTopology } from '../engines/audit/status/topology.ts';
+import { type UnreadRange, unreadRanges } from '../engines/audit/status/unread-lines.ts';
+import type { SettingValues } from '../engines/protocols/settings.ts';
+import { type Fact, withRelease } from '../kernel/fact.ts';
+import { fail } from '../kernel/failure.ts';
+import { formatList } from '../kernel/format.ts';
+import { SYSTEM_NODES_MAX } from '../kernel/limits.ts';
+import type { DeployedProduct } from './deployment.ts';
+import { configureProduct } from './read-product.ts';
+import { settingsFor, unmodeledByProduct, unreadSettings } from './status-settings.ts';
+
+const GAPS_MAX = 10;
+
+export interface ClusterStatus
+  extends Pick<
+    Findings,
+    | 'gaps'
+    | 'unseenQuorums'
+    | 'warnings'
+    | 'headlines'
+    | 'caveats'
+    | 'premisesOfChecks'
+    | 'assumptions'
+    | 'assumedSettings'
+  > {
+  readonly cluster: Cluster;
+  /** The products whose output was found. */
+  readonly products: readonly DeployedProduct[];
+  readonly premises: readonly Fact[];
+  /** The part of the data that the output covers, if the cluster may hold more and the output is otherwise valid. */
+  readonly coveredPart: string | undefined;
+  readonly provisos: readonly string[];
+  /** Lines that no reader understood. */
+  readonly unread: readonly UnreadRange[];
+  /** The input that was not used as given and could change the verdict. */
+  readonly damage: readonly Damage[];
+  /** The lists for which no reader saw proof of completeness. */
+  readonly unproven: readonly Listing[];
+  /** The given settings that none of the products models, by product id. */
+  readonly unmodeledSettings: ReadonlyMap<string, SettingValues>;
+  /** The given settings that the release of their product lacks. */
+  readonly absentSettings: readonly AbsentSetting[];
+}
+
+/** Returns undefined if the sources contain no status output of any product. */
+export function readClusterStatus(
+  sources: readonly Source[],
+  settings: SettingValues,
+  locations: readonly NamedLocation[],
+): ClusterStatus | undefined {
+  const findings = emptyFindings();
+  const found = STATUS_FORMATS.flatMap((format) => readProduct(format, sources, settings, findings) ?? []);
+  if (found.length === 0) return undefined;
+  const topology = readTopology(sources);
+  const known = new Set([
+    ...findings.nodes.flatMap(namesOf),
+    ...topology.pods.flatMap(({ name, host }) => [name, host]),
+  ]);
+  const ofLocations = [...topology.unused];
+  const pairs = sources.flatMap((source) => readPairs(source, (name) => known.has(name), ofLocations));
+  const located = locateNodes(findings, { ...topology, locations: [...locations, ...topology.locations, ...pairs] });
+  requireNodeLimit(located.length);
+  // Products that share machines often share node names too.
+  const nodes = located.map((node, index) => {
+    const prefix = found.find(({ nodesEnd }) => index < nodesEnd)?.product.id;
+    return found.length > 1 && prefix !== undefined ? { ...node, name: `${prefix}/${node.name}` } : node;
+  });
+  const unread = unreadRanges(sources);
+  const elided = elisions(sources);
+  const mayLackRows = elided.length > 0 || unread.some(({ kind }) => kind === 'row');
+  const groups = found.flatMap(({ format, groups: ofProduct, account }) =>
+    format.listsGroups !== true && (mayLackRows || account.unused.length > 0)
+      ? ofProduct.map(withObservedConditions)
+      : ofProduct,
+  );
+  const damage = distinctDamage(
+    [...elided, ...found.flatMap(({ account, ofSettings }) => [...account.unused, ...ofSettings]), ...ofLocations],
+    unread,
+  );
+  const fullyCovered = found.filter(({ hasScope }) => !hasScope).map(({ product }) => product.title);
+  const { scopes, unseenQuorums, warnings, headlines, caveats, assumptions } = findings;
+  const gaps = [...findings.gaps, ...scopes.flatMap(({ gap }) => gap ?? [])];
+  const unique = (sentences: readonly string[]): string[] => [...new Set(sentences)];
+  const absentSettings = found.flatMap(({ absent }) => absent);
+  return {
+    cluster: { nodes, groups, isIncomplete: gaps.length + damage.length > 0 },
+    products: found.map(({ product }) => product),
+    premises: found.flatMap(({ product }) => withRelease(product.facts, product.versions)),
+    gaps: unique(gaps).slice(0, GAPS_MAX),
+    coveredPart:
+      findings.gaps.length + damage.length === 0 && scopes.length > 0
+        ? formatList([...scopes.map(({ covered }) => covered), ...fullyCovered])
+        : undefined,
+    unseenQuorums,
+    warnings: unique(warnings),
+    headlines: unique(headlines),
+    provisos: unique(findings.provisos),
+    caveats: unique(caveats),
+    premisesOfChecks: findings.premisesOfChecks,
+    assumptions: unique(assumptions),
+    assumedSettings: findings.assumedSettings,
+    absentSettings,
+    unread,
+    damage,
+    unproven: found.flatMap(({ account }) => account.unproven),
+    unmodeledSettings: unmodeledByProduct(
+      found.map(({ product }) => product),
+      omitSettings(settings, [
+        ...absentSettings.map(({ name }) => name),
+        ...(releaseInSettings(settings) === undefined ? [] : ['version']),
+      ]),
+      sources,
+    ),
+  };
+}
+
+function emptyFindings(): Findings {
+  return {
+    nodes: [],
+    groups: [],
+    gaps: [],
+    unseenQuorums: [],
+    scopes: [],
+    warnings: [],
+    headlines: [],
+    provisos: [],
+    caveats: [],
+    premisesOfChecks: [],
+    assumptions: [],
+    assumedSettings: [],
+  };
+}
+
+/** Appends to `findings`, and describes the additions. Returns undefined if the sources name no node of the product. */
+function readProduct(format: StatusFormat, sources: readonly Source[], settings: SettingValues, findings: Findings) {
+  const { nodes, groups, scopes } = findings;
+  const before = { nodes: nodes.length, groups: groups.length, scopes: scopes.length };
+  let ofSettings: readonly Damage[] = [];
+  let configured: ReturnType<typeof configureProduct> | undefined;
+  const account = format.read(sources, findings, (shownRelease) => {
+    const product = productOf(format);
+    const values = settingsFor(product, sources, settings, shownRelease);
+    configured = values;
+    ofSettings = unreadSettings(product, sources);
+    return values;
+  });
+  requireNodeLimit(nodes.length);
+  if (account === undefined || nodes.length === before.nodes) return undefined;
+  return {
+    format,
+    product: (configured ?? configureProduct(productOf(format), format.product, settings)).product,
+    account,
+    ofSettings,
+    absent: configured?.absent ?? [],
+    nodesEnd: nodes.length,
+    groups: groups.slice(before.groups),
+    hasScope: scopes.length > before.scopes,
+  };
+}
+
+const products = new Map<StatusFormat, ProductFacet<'replication'>>();
+
+/** Memoized, because resolving a name costs more than reading a small input. */
+function productOf(format: StatusFormat): ProductFacet<'replication'> {
+  const product = products.get(format) ?? resolveProduct(format.product, 'replication');
+  products.set(format, product);
+  return product;
+}
+
+/** Adds the first unread lines that could hold status, unless a reader has already named that place or the line above. */
+function distinctDamage(reported: readonly Damage[], unread: readonly UnreadRange[]): Damage[] {
+  const distinct = [...new Map(reported.map((each) => [each.what, each])).values()];
+  const { location } = unread.find(({ kind }) => kind !== 'text') ?? {};
+  const [, name, first] = /^(.*):(\d+)/.exec(location ?? '') ?? [];
+  const isNamed = (line: number): boolean => distinct.some(({ what }) => `${what} `.includes(` ${name}:${line} `));
+  if (location !== undefined && !isNamed(Number(first)) && !isNamed(Number(first) - 1))
+    distinct.push({
+      what: `The input at ${location} was not understood, and could change the verdict`,
+      remedy: 'capture it again without wrapping or clipping lines, or remove it if it is not status output',
+    });
+  return distinct.slice(0, GAPS_MAX);
+}
+
+/** Members that the output omits can vote and hold data, so a count of the others does not prove an outage. */
+function withObservedConditions(group: ReplicaGroup): ReplicaGroup {
+  return { ...group, conditions: group.conditions.filter(({ isObserved }) => isObserved === true) };
+}
+
+const ELLIPSIS = /^\s*[[(<]?(?:\.{3,20}|…|(?:\.{3} ?)?snip(?: ?\.{3})?)[\])>]?\s*$/;
+/** A filter on kubectl get can only leave a location unknown. */
+const FILTERED_COMMAND = /^(?!.*\bkubectl\b.*\bget\b).*\|\s*(?:[ef]?grep|head|tail)\s+[^\s|]/;
+
+/** Most formats have no end marker, so a removed row shows only in the text around it. */
+function elisions(sources: readonly Source[]): Damage[] {
+  const [line] = [ELLIPSIS, FILTERED_COMMAND].flatMap((pattern) => matchingLines(sources, pattern));
+  if (line === undefined) return [];
+  return [{ what: `The output is shortened or filtered at ${locationOf(line)}`, remedy: 'pass all of it' }];
+}
+
+function requireNodeLimit(count: number): void {
+  if (count <= SYSTEM_NODES_MAX) return;
+  fail('input/too_large', {
+    message: 'the input names too many nodes',
+    received: String(count),
+    expected: `at most ${SYSTEM_NODES_MAX} nodes`,
+    nextStep: 'Audit one cluster at a time.',
+  });
+}

@@ -1,0 +1,100 @@
+/** Reads the product of status output, with the settings in the configuration files that accompany it. */
+
+import { decisiveSettings, outageTopics } from '../catalog/products/decisive-settings.ts';
+import { expandSettings } from '../catalog/products/expand-settings.ts';
+import type { ProductFacet } from '../catalog/products/product.ts';
+import { classOf } from '../catalog/products/setting-classes.ts';
+import { isModeled, omitSettings, translateSettings } from '../catalog/products/settings.ts';
+import { releaseInSettings } from '../catalog/products/settings-version.ts';
+import type { Damage } from '../engines/audit/status/account.ts';
+import { isClientMessage, isDecoration } from '../engines/audit/status/noise.ts';
+import { locationOf, matchingLines, readLines, type Source } from '../engines/audit/status/source.ts';
+import type { ProductSettings } from '../engines/audit/status/status-format.ts';
+import type { SettingValues } from '../engines/protocols/settings.ts';
+import { present } from '../kernel/answer.ts';
+import { defined } from '../kernel/defined.ts';
+import { fail, renderReceived } from '../kernel/failure.ts';
+import { type DeployedProduct, statedSettings } from './deployment.ts';
+import { configureProduct } from './read-product.ts';
+
+const ASSIGNMENT = /^\s*"?([a-z][\w.-]{5,80})"?(?:\s*[:=]\s*|\s+)['"]?([\w-]+(?:,[\w-]+)*)['"]?,?\s*(?:#.*)?$/i;
+/** Short names, such as `acks` and `replicas`, are too likely to mean something else in a file. */
+const QUALIFIED_NAME = /[._-]/;
+
+/** Arguments override `name=value`, `name: value` and `name value` lines in the sources. */
+export function settingsFor(
+  product: ProductFacet<'replication'>,
+  sources: readonly Source[],
+  given: SettingValues,
+  shownRelease?: string,
+): ProductSettings & ReturnType<typeof configureProduct> {
+  const inFiles = new Map<string, { readonly value: string; readonly location: string }>();
+  readLines(sources, ASSIGNMENT, ([, name = '', value = ''], line) => {
+    if (!QUALIFIED_NAME.test(name) || !isModeled(product, name)) return undefined;
+    for (const [setting, text] of Object.entries(translateSettings(product, { [name]: value }))) {
+      const earlier = inFiles.get(setting);
+      if (earlier !== undefined && earlier.value !== text)
+        failOnConflict(setting, [earlier.location, locationOf(line)], [earlier.value, text]);
+      inFiles.set(setting, { value: text, location: locationOf(line) });
+    }
+    return true;
+  });
+  const release = releaseInSettings(given) ?? shownRelease;
+  const configure = (settings: SettingValues) =>
+    configureProduct({ ...product, ...defined({ release }) }, present([product.id, release]).join(' '), settings);
+  const overridden = Object.keys(statedSettings(configure(given).product, ['given']));
+  const ofFiles = Object.fromEntries([...inFiles].map(([name, { value }]) => [name, value]));
+  const read = configure({ ...omitSettings(ofFiles, overridden), ...given });
+  const { values, stated } = read.product;
+  return { ...read, values, given: new Set([...Object.keys(stated), ...read.absent.map(({ name }) => name)]), release };
+}
+
+export function unmodeledByProduct(
+  products: readonly DeployedProduct[],
+  given: SettingValues,
+  sources: readonly Source[],
+): Map<string, SettingValues> {
+  const isUsed = (setting: SettingValues): boolean =>
+    products.some((product) =>
+      Object.keys(product.normalizeSettings?.(setting) ?? setting).every((name) => isModeled(product, name)),
+    );
+  return new Map(
+    products.map((product) => {
+      const entries = Object.entries({ ...decisiveInFiles(product, sources), ...expandSettings(product.id, given) });
+      return [product.id, Object.fromEntries(entries.filter(([name, value]) => !isUsed({ [name]: value })))];
+    }),
+  );
+}
+
+const LEADING_NAME = /^[\s{"'-]*([a-z][\w.-]{5,80})["']?\s*(?:([:=])|$)/i;
+
+/** Reports the unread lines that name a modeled setting, or end within its name, because its default would apply. */
+export function unreadSettings(product: ProductFacet<'replication'>, sources: readonly Source[]): Damage[] {
+  return matchingLines(sources, LEADING_NAME).flatMap((line) => {
+    const [, name = '', separator] = LEADING_NAME.exec(line.text) ?? [];
+    const isNamed = QUALIFIED_NAME.test(name) && isModeled(product, name);
+    const isCut = separator === undefined && product.settings.some((setting) => setting.name.startsWith(name));
+    if ((!isNamed && !isCut) || isDecoration(line.text) || isClientMessage(line.text)) return [];
+    const what = `The setting at ${locationOf(line)} has no readable value`;
+    return [{ what, remedy: 'write it as name=value, or remove the line and pass it in settings' }];
+  });
+}
+
+function failOnConflict(setting: string, locations: readonly string[], values: readonly string[]): never {
+  return fail('input/conflict', {
+    message: `${locations.join(' and ')} set ${setting} to different values`,
+    received: renderReceived(values),
+    expected: 'one value',
+    nextStep: 'Pass only the configuration that is in effect.',
+  });
+}
+
+const ANY_ASSIGNMENT = /^[\s-]*"?([a-z][\w.-]{2,80})"?(?:\s*[:=]\s*|\s+)['"]?([^\s'"#,]+)['"]?,?\s*(?:#.*)?$/i;
+
+/** The unread lines that give a decisive setting without a model. A name without a class may be any other text. */
+function decisiveInFiles({ id, release }: DeployedProduct, sources: readonly Source[]): SettingValues {
+  const assigned = matchingLines(sources, ANY_ASSIGNMENT).map(({ text }) => ANY_ASSIGNMENT.exec(text)?.slice(1) ?? []);
+  const settings: SettingValues = Object.fromEntries(assigned.filter(([name = '']) => classOf(id, name) !== undefined));
+  const decisive = decisiveSettings(id, settings, outageTopics(true), release);
+  return Object.fromEntries(decisive.map(({ name }) => [name, settings[name] ?? '']));
+}
