@@ -169,10 +169,10 @@ function describeOtherProduct(problem: ProductProblem): Text | undefined {
   return other && text`${other.title} can meet every requirement: pass ${arg('system', other.id)}.`;
 }
 
-/** A design says that it can lose commits, even if no requirement forbids that. */
-function describeLoss({ problem, design, configuration: { nodes } }: ProductFindings): string {
+/** A design says that it can lose commits, even if no requirement forbids that. An outage of writes comes first. */
+function describeLoss({ problem, design, situation, configuration: { nodes } }: ProductFindings): string {
   const { deployment, met } = design;
-  if (nodes === 1) return '';
+  if (nodes === 1 || situation.isWritable === false) return '';
   const sized = { ...deployment, nodes };
   const fact = productFact('loses_nothing', '', sized);
   if (fact?.holds === false) return toSentence(fact.because);
