@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { IS_FULL_SIZE } from '../scripts/testdata/test-size.ts';
 import { productsWith } from '../src/catalog/products/catalog.ts';
-import { USUAL_ORIGIN } from '../src/catalog/products/likely-values.ts';
 import type { DeploymentReport } from '../src/runtime/schemas/system.ts';
 import { toolCaller } from './testdata/tool-caller.ts';
 
@@ -194,10 +193,11 @@ describe.each(CASES)('%s deployments', (_, cases: readonly Case[]) => {
 test.each(PRODUCTS.map((product) => [product.id, product] as const))(
   'stating a default of %s changes no verdict, unless the answer asks for that setting',
   async (system, { settings, recommended = {}, assumedDefaults = [] }) => {
+    const nodes = system === 'redis-cluster' ? 6 : 3;
     const questions = [
-      (given: object) => analyze({ system, nodes: 3, settings: given }, { failure_tolerance: 1 }),
-      (given: object) => analyze({ system, nodes: 3, settings: given }, { no_write_loss: true }),
-      (given: object) => simulate({ system, nodes: 3, settings: given }, { scenario: 'leader-down' }),
+      (given: object) => analyze({ system, nodes, settings: given }, { failure_tolerance: 1 }),
+      (given: object) => analyze({ system, nodes, settings: given }, { no_write_loss: true }),
+      (given: object) => simulate({ system, nodes, settings: given }, { scenario: 'leader-down' }),
       (given: object) => call('analyze_consistency', { system, settings: given, required: ['linearizable'] }),
     ];
     for (const base of [{}, recommended])
@@ -208,8 +208,6 @@ test.each(PRODUCTS.map((product) => [product.id, product] as const))(
           // The size of a quorum queue, for example, states the type of the queue.
           const implied = assumedDefaults.filter(({ impliedBy }) => impliedBy?.includes(name)).map((each) => each.name);
           if ([name, ...implied].some((each) => omitted.summary?.includes(each))) continue;
-          const likely = assumedDefaults.find((each) => each.name === name)?.values?.(3, {}) ?? [];
-          if (likely.some((each) => each.value === value && each.origin === USUAL_ORIGIN)) continue;
           const stated = await ask({ ...base, [name]: value });
           expect.soft(stated.verdict, `${name}=${value}: ${stated.summary}`).toBe(omitted.verdict);
         }

@@ -25,7 +25,8 @@ test.each<[string, DistributedProblem['settings'], string, string]>([
   ['patroni', {}, 'violated', 'violated'],
   ['patroni', { synchronous_mode: 'on' }, 'holds', 'violated'],
   ['mongodb', { w: 1 }, 'violated', 'violated'],
-  ['mongodb', { readConcern: 'linearizable' }, 'holds', 'holds'],
+  ['mongodb', { readConcern: 'linearizable' }, 'unknown', 'holds'],
+  ['mongodb', { w: 'majority', readConcern: 'linearizable' }, 'holds', 'holds'],
   ['cassandra', { write: 'QUORUM', read: 'QUORUM' }, 'violated', 'violated'],
 ])('%s with %j: loses_nothing %s, linearizable %s', (system, settings, losesNothing, linearizable) => {
   expect(verdicts(system, { system, settings }, 'loses_nothing', 'linearizable').slice(0, 2)).toEqual([
