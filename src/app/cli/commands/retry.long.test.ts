@@ -19,7 +19,8 @@ test.each([
   ['envoy "GET /a?b=c" --target grpc', 'operation="GET /a?b=c" targets=envoy,grpc', 0],
   ['--retries 2 --deadline-ms 1.5s --layers 3,2', 'max_attempts=3 deadline_ms=1500 layers=[3,2]', 1],
   ['--no-idempotent --retry-on timeout --retry-on unavailable', 'idempotent=false retry_on=timeout,unavailable', 1],
-  ['--outage-ms 30s', 'outage_ms=30000', 0],
+  ['--outage-ms 30s', 'outage_ms=30000', 1],
+  ['--outage-ms 30s --idempotent', 'outage_ms=30000 idempotent=true', 0],
   ['--idempotent hedge_after_ms=50', 'idempotent=true hedge_after_ms=50', 0],
 ])('quorate retry %s --json is the call %s', async (line, call, exitCode) => {
   const result = await quorate(`retry ${line} --json`);

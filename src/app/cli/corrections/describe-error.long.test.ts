@@ -107,7 +107,7 @@ test.each<[string, RegExp]>([
   ['quorum etcd --replicas 5', /Closest to --replicas: .*--replication-factor/],
   ['quorum etcd --nodes 5 --lose 2', /quorate quorum --help/],
   ['retry --total-timeout 30s', /Closest to --total-timeout: .*--deadline-ms/],
-  ['quorum mongodb --arbiter 1', /quorate quorum --help/],
+  ['quorum mongodb --hidden-nodes 2', /quorate quorum --help/],
   ['quorum --color blue --nodes 3', /^Next: quorate quorum --help/m],
 ])('quorate %s gets no command, because none surely asks its question', async (line, advice) => {
   const { exitCode, err } = await quorate(line);

@@ -23,7 +23,7 @@ const GUESSES: Readonly<Record<string, readonly Guess[]>> = {
     ['--zones a=2,b=2,c=1', '--sites a=2,b=2,c=1'],
     ['--w majority', '--set w=majority'],
     ['--num-failures 1', '--failures 1'],
-    ['--arbiter 1'],
+    ['--arbiter 1', '--set arbiters=1'],
     ['--hidden-nodes 2'],
   ],
   retry: [
