@@ -24,7 +24,7 @@ export interface Plan {
 }
 
 /** Installation, the fast tests and the static checks take about 5 more minutes. */
-export const BUDGET: Budget = { total: 20 * 60, shard: 4 * 60 };
+export const BUDGET: Budget = { total: 17 * 60, shard: 4 * 60 };
 
 /** These tests guard the released manual, stored data and the golden answers, so they run for every commit, however slow they are. */
 const NEVER_SHARDED = /^e2e\/(?:released|stored|answers)\//;
