@@ -1,4 +1,4 @@
-/** What clients can rely on, from a product's rules for acknowledgments, failover and reads. */
+/** Derives the guarantees for clients from a product's rules for acknowledgments, failover and reads. */
 
 import { plainMembers } from '../catalog/products/voting.ts';
 import { quorumExpression, withSamplePlacement } from '../engines/audit/quorum-expression.ts';

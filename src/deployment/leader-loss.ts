@@ -1,4 +1,4 @@
-/** What a product's rules say about the loss of its leader, apart from the length of the failover. */
+/** Decides from a product's rules whether writes resume after the loss of the leader, and whether any are lost. */
 
 import { outageTopics } from '../catalog/products/decisive-settings.ts';
 import { type Explanation, explainLoss } from '../catalog/products/outage-causes.ts';

@@ -70,7 +70,7 @@ function unretriedFinding(analysis: PolicyAnalysis, errors: readonly RetryableEr
   };
 }
 
-/** What the settings leave to the client. */
+/** Lists the errors that the client must handle in its own code. */
 export function outageErrorConditions(analysis: PolicyAnalysis): Text[] {
   const { request, configs } = analysis;
   const errors = failsDuringOutage(analysis) ? [] : (request.outage_errors ?? []);

@@ -1,4 +1,4 @@
-/** What a deployment survives, as the figures and sentences that designs, reviews and simulations quote. */
+/** Computes the fault tolerance of a deployment, which designs, reviews and simulations quote. */
 
 import { present } from '../../kernel/answer.ts';
 import { type Budget, stepBudget } from '../../kernel/budget.ts';

@@ -37,7 +37,7 @@ export interface Layer {
   readonly summary: string;
   /** Limits of the layer that could rule out the design. */
   readonly conditions?: readonly Text[];
-  /** What one replica group stores, if the design has more than that group, e.g. "one partition". */
+  /** The data that one replica group stores, if the design has more than that group, e.g. "one partition". */
   readonly scope?: string;
   readonly configuration?: Partial<DistributedSolution['configuration']>;
   /** Lines of the proof. */
