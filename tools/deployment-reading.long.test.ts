@@ -196,3 +196,12 @@ test('an audit plans no restart with timers that the product refuses', async () 
   const result = await call('audit_cluster', input);
   expect([result.verdict, 'restart' in result]).toEqual(['unknown', false]);
 });
+
+test.each([
+  [{}, true],
+  [{ sync_interval: 'always' }, false],
+])('a design for NATS with %j reports the loss of unflushed writes: %s', async (added, isReported) => {
+  const settings = { num_replicas: 3, ...added };
+  const { summary } = await call('solve_problem', { problem_type: 'replication', system: 'nats', nodes: 3, settings });
+  expect(summary.includes('can lose acknowledged writes')).toBe(isReported);
+});

@@ -4,12 +4,13 @@ import { formatSettings } from '../../../src/catalog/products/settings.ts';
 import type { Failover } from '../../../src/deployment/failover.ts';
 import { mainCaveatOf } from '../../../src/deployment/guarantees.ts';
 import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
+import { modelOf } from '../../../src/deployment/survival/build-model.ts';
 import { type Answer, present } from '../../../src/kernel/answer.ts';
 import { formatList, plural, toSentence } from '../../../src/kernel/format.ts';
 import { arg, call, type Text, text } from '../../../src/kernel/text.ts';
 import type { Shortfall } from '../../../src/kernel/verdict.ts';
 import type { SolutionConfiguration } from '../../../src/runtime/schemas/solution.ts';
-import type { ProductProblem } from '../problem.ts';
+import { type ProductProblem, requestOf } from '../problem.ts';
 import { productFact } from '../review/products.ts';
 import { describeAssumedDistance, describeGivenDistance } from '../solution/distances.ts';
 import { formatLeaders, formatWait, type Wait } from '../solution/replica-wait.ts';
@@ -176,6 +177,8 @@ function describeLoss({ problem, design, situation, configuration: { nodes } }: 
   const sized = { ...deployment, nodes };
   const fact = productFact('loses_nothing', '', sized);
   if (fact?.holds === false) return toSentence(fact.because);
+  if (modelOf(requestOf(sized)).product?.rules.flushesWrites?.isMet === false)
+    return 'A crash of the operating system can lose acknowledged writes.';
   const violates = (goals: readonly Goal[]): boolean => verdictOn(sized, goals, failuresOf(problem)) === 'violated';
   return violates([...met, 'writes']) && !violates(met) ? 'A failure can lose acknowledged writes.' : '';
 }
