@@ -155,7 +155,7 @@ describe.each(CASES)('%s deployments', (_, cases: readonly Case[]) => {
         }),
         simulation: await simulate(deployment, { scenario: 'leader-lost' }),
         // With fewer nodes, the figures are for a cluster that can fail over.
-        timeouts: expected.voters > 2 && expected.timers !== undefined ? tuned : {},
+        timeouts: expected.nodes > 2 && expected.timers !== undefined ? tuned : {},
       };
       for (const [tool, { verdict, deployment: read }] of Object.entries(results)) {
         if (verdict === 'holds') expect.soft(read, `${tool}: ${JSON.stringify(deployment)}`).toBeDefined();

@@ -253,8 +253,7 @@ async function resultsOf(tool: string, [base, added, note]: Case): Promise<reado
 
 /** Run ids derive from the call. The note on ignored input can move a sentence from the summary to the assumptions. */
 function computed(result: ToolResult): string {
-  // `deployment` repeats the input.
-  const { summary: _, reproduce: __, assumptions: ___, deployment: ____, ...fields } = result;
+  const { summary: _, reproduce: __, assumptions: ___, ...fields } = result;
   return JSON.stringify(fields).replaceAll(/[0-9a-f]{32}|quorate call [^"]*/g, '');
 }
 

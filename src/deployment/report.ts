@@ -1,6 +1,6 @@
 /** The field `deployment` of a result, which shows how the arguments were read. */
 
-import { dataHolders, voters } from '../catalog/products/voting.ts';
+import { dataHolders } from '../catalog/products/voting.ts';
 import { defined } from '../kernel/defined.ts';
 import { attempt } from '../kernel/failure.ts';
 import type { DeploymentReport } from '../runtime/schemas/system.ts';
@@ -32,7 +32,6 @@ export function deploymentReport(
     product: product.id,
     release: product.release,
     nodes: members.length,
-    voters: voters(members).length,
     data_nodes: dataHolders(members).length,
     timers: tuned ?? (timers?.ok === true ? timers.value : undefined),
     not_given: notGiven.length === 0 ? undefined : Object.fromEntries(notGiven),

@@ -40,7 +40,6 @@ export const deploymentField = z
     product: z.string().describe('The id of the product.'),
     release: z.string().optional().describe('The release, if the request names one.'),
     nodes: count.describe('Nodes.'),
-    voters: count.describe('Nodes with a vote.'),
     data_nodes: count.describe('Nodes that hold data.'),
     timers: z
       .record(z.string(), z.number())
