@@ -60,7 +60,10 @@ export function unmodeledByProduct(
     );
   return new Map(
     products.map((product) => {
-      const entries = Object.entries({ ...decisiveInFiles(product, sources), ...expandSettings(product.id, given) });
+      const entries = Object.entries({
+        ...decisiveInFiles(product, products, sources),
+        ...expandSettings(product.id, given),
+      });
       return [product.id, Object.fromEntries(entries.filter(([name, value]) => !isUsed({ [name]: value })))];
     }),
   );
@@ -89,12 +92,28 @@ function failOnConflict(setting: string, locations: readonly string[], values: r
   });
 }
 
-const ANY_ASSIGNMENT = /^[\s-]*"?([a-z][\w.-]{2,80})"?(?:\s*[:=]\s*|\s+)['"]?([^\s'"#,]+)['"]?,?\s*(?:#.*)?$/i;
+const ANY_ASSIGNMENT = /^[\s-]*"?([a-z][\w.-]{2,80})"?(?:\s*([:=])\s*|\s+)['"]?([^\s'"#,]+)['"]?,?\s*(?:#.*)?$/i;
+/** A directive of redis.conf, whose value follows a space. A name with a digit or a dot is more likely a host. */
+const SPACED_NAME = /^[a-z_-]+$/;
 
-/** The unread lines that give a decisive setting without a model. A name without a class may be any other text. */
-function decisiveInFiles({ id, release }: DeployedProduct, sources: readonly Source[]): SettingValues {
-  const assigned = matchingLines(sources, ANY_ASSIGNMENT).map(({ text }) => ANY_ASSIGNMENT.exec(text)?.slice(1) ?? []);
-  const settings: SettingValues = Object.fromEntries(assigned.filter(([name = '']) => classOf(id, name) !== undefined));
+/**
+ * The unread lines that give a decisive setting without a model. A name without a class is one only if it is
+ * qualified, because a plain word may be any other text.
+ */
+function decisiveInFiles(
+  { id, release }: DeployedProduct,
+  products: readonly DeployedProduct[],
+  sources: readonly Source[],
+): SettingValues {
+  const assigned = matchingLines(sources, ANY_ASSIGNMENT).flatMap(({ text }) => {
+    const [, name = '', separator, value = ''] = ANY_ASSIGNMENT.exec(text) ?? [];
+    const isUnclassed = products.every((each) => classOf(each.id, name) === undefined);
+    const isSetting = isUnclassed
+      ? QUALIFIED_NAME.test(name) && (separator !== undefined || SPACED_NAME.test(name)) && !isClientMessage(text)
+      : classOf(id, name) !== undefined;
+    return isSetting ? [[name, value] as const] : [];
+  });
+  const settings: SettingValues = Object.fromEntries(assigned);
   const decisive = decisiveSettings(id, settings, outageTopics(true), release);
   return Object.fromEntries(decisive.map(({ name }) => [name, settings[name] ?? '']));
 }
