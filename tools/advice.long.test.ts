@@ -50,6 +50,9 @@ test('a Patroni key expires between ttl - loop_wait and ttl after a crash', asyn
   expect(result.failover_windows[0]).toMatchObject({ min_ms: 20_003, max_ms: 60_006 });
   expect(result.failover_ms.p50).toBe(40_000);
   expect(result.config.content).toBe('ttl: 60\nloop_wait: 40\nretry_timeout: 10\n');
+  expect(
+    await timeouts.resultOf({ system: 'patroni', rtt_ms: 1, settings: { ...settings, failsafe_mode: true } }),
+  ).toMatchObject({ verdict: 'unknown', summary: expect.stringContaining('failsafe_mode is not modeled') });
 });
 
 test('settings that violate a rule of the product are reported', async () => {

@@ -144,7 +144,6 @@ function modeledReport(
   });
 }
 
-/** The timeouts do not decide whether writes are lost. */
 /** False for the timeout of a client, of a component or of a store without a leader. */
 function stopsWrites({ title, election }: Detector, { deployment }: TimeoutRequest): boolean {
   const { product } = deployment ?? {};

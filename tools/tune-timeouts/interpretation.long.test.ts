@@ -87,7 +87,7 @@ test.each<[object, RegExp]>([
 test.each<[object, RegExp]>([
   [{ system: 'patroni', setting_ms: 60_000 }, /only this setting, the limit for pauses is 10000 ms/],
   [{ system: 'kubernetes-lease', setting_ms: 120_000 }, /only this setting, the limit for pauses is 8000 ms/],
-  [{ system: 'mongodb', setting_ms: 1000 }, /Do not change it alone: it must exceed the heartbeat interval/],
+  [{ system: 'kafka', setting_ms: 1000 }, /Do not change it alone: it must exceed the heartbeat interval/],
   [{ system: 'zookeeper syncLimit', setting_ms: 20_000 }, /^(?!.*only this setting).*syncLimit × tickTime\) covers/],
   [{ system: 'vault', setting_ms: 200_000 }, /documented maximum/],
   [{ system: 'kafka broker.session.timeout.ms', setting_ms: 3000 }, /set by broker\.session\.timeout\.ms/],

@@ -98,6 +98,8 @@ export interface ElectionSettings {
   readonly settings: readonly Setting[];
   /** Maximum interval between heartbeats. */
   readonly heartbeat: DurationFormula;
+  /** Other messages prove that the leader is alive at least this often, however rare the heartbeats are. */
+  readonly heartbeatMax?: DurationFormula;
   /** The detector pings once per heartbeat interval (or per timeout, if shorter) and times out individual responses. */
   readonly pings?: true;
   /** Minimum silence after which a node is suspected. */

@@ -159,7 +159,7 @@ function evaluateSettings(
 
 export function timingOf(system: ElectionSystem, settings: FittedSettings): DetectorTiming {
   const timeoutMinMs = settings.duration(system.timeout);
-  const intervalMs = settings.duration(system.heartbeat);
+  const intervalMs = Math.min(...[system.heartbeat, system.heartbeatMax ?? system.heartbeat].map(settings.duration));
   return {
     heartbeatMs: system.pings ? Math.min(intervalMs, timeoutMinMs) : intervalMs,
     timesOutResponses: system.pings === true,

@@ -7,6 +7,8 @@ export const elections: ElectionSettings = {
     { name: 'electionTimeoutMillis', defaultValue: 10_000, min: 1, scalesWithLatency: true },
   ],
   heartbeat: { heartbeatIntervalMillis: 1 },
+  // A secondary's request for the oplog returns after half the election timeout, even without writes.
+  heartbeatMax: { electionTimeoutMillis: 0.5 },
   timeout: { electionTimeoutMillis: 1 },
   timeoutMax: { electionTimeoutMillis: 1.15 },
   election: 'raft-with-pre-vote',
@@ -14,7 +16,7 @@ export const elections: ElectionSettings = {
     {
       until: 'a primary is elected',
       parts: [
-        { part: 'since the last heartbeat', of: 'heartbeatIntervalMillis', times: [-1, 0] },
+        { part: 'since the last heartbeat', of: 'heartbeat', times: [-1, 0] },
         { part: 'election timeout, with up to 15% added', of: 'electionTimeoutMillis', times: [1, 1.15] },
         { part: 'dry run, vote, first entry', of: 'round_trip', times: [3, 3] },
       ],
