@@ -4,7 +4,13 @@
  * tries the open settings on the combination that passes.
  */
 
-import type { AssumedDefault, Member, OpenSetting, ProductRules } from '../catalog/products/replication.ts';
+import type {
+  Alternative,
+  AssumedDefault,
+  Member,
+  OpenSetting,
+  ProductRules,
+} from '../catalog/products/replication.ts';
 import { dataHolders } from '../catalog/products/voting.ts';
 import type { NodeState } from '../engines/audit/cluster.ts';
 import type { AssumedSetting, LikelyValue } from '../engines/audit/status/status-format.ts';
@@ -120,6 +126,10 @@ export function omittedDefaults({ assumedDefaults = [], stated, settings }: Depl
   return assumedDefaults.filter(({ name, impliedBy = [] }) => ![name, ...impliedBy].some(isStated));
 }
 
+export function omittedAlternatives({ alternatives = [], stated }: DeployedProduct): Alternative[] {
+  return alternatives.filter(({ settings }) => Object.keys(settings).every((name) => !(name in stated)));
+}
+
 interface AssumedModel {
   readonly members: readonly Member[];
   /** The values that the answer assumes. */
@@ -133,15 +143,15 @@ export function omittedValues(
   { members, settings, rulesWithSettings }: AssumedModel,
   isRelevant: (setting: OpenSetting) => boolean = () => true,
 ): OmittedValues {
-  const { stated, isReleaseKnown, release, alternatives = [] } = product;
+  const { stated, isReleaseKnown, release } = product;
   const dataNodes = dataHolders(members).length;
   const ofDefaults = omittedDefaults(product).map(({ name, values }) => {
     const all = dataNodes === 0 ? [] : (values?.(dataNodes, settings, release) ?? []);
     const assumed = all.find(({ value }) => value === settings[name]) ?? all[0];
     return all.map((each) => choiceOf(name, each, each === assumed));
   });
-  const ofAlternatives = alternatives
-    .filter((each) => each.isAsLikely && Object.keys(each.settings).every((name) => !(name in stated)))
+  const ofAlternatives = omittedAlternatives(product)
+    .filter(({ isAsLikely }) => isAsLikely)
     .map(({ settings: other, proviso }): Choice[] => [
       { settings: Object.fromEntries(Object.entries(settings).filter(([name]) => name in other)), isAssumed: true },
       { settings: other, proviso },

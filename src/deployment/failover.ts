@@ -39,13 +39,6 @@ export function failoverWith(detector: Detector, settings: FittedSettings, round
   return { ...failoverRange(detector, settings, roundTripMs, calibration), detector, settings, calibration };
 }
 
-/** The rules of the product that its timers break, as sentences without a period. */
-export function brokenRules({ detector, settings }: Pick<Failover, 'detector' | 'settings'>): string[] {
-  return settings.violatedRules
-    .filter(({ isRecommendation }) => !isRecommendation)
-    .map((rule) => ruleText(detector, rule));
-}
-
 /** Default ratio of p99 to median, typical of a quiet local network. */
 export const P99_TO_MEDIAN = 2;
 
@@ -81,7 +74,10 @@ export function flagInvalidTimers({ detector, otherSettings }: DeployedProduct):
   );
   if (detector === undefined || timers.length === 0) return undefined;
   const settings = attempt(() => fitSettings(detector, 1, timerValues(detector, Object.fromEntries(timers))));
-  const [reason] = settings.ok ? brokenRules({ detector, settings: settings.value }) : [settings.failure.message];
+  const broken = settings.ok
+    ? settings.value.violatedRules.find(({ isRecommendation }) => !isRecommendation)
+    : undefined;
+  const reason = settings.ok ? broken && ruleText(detector, broken) : settings.failure.message;
   if (reason === undefined) return undefined;
   return {
     remedy: text`Correct the timers with ${call('tune_timeouts')}.`,

@@ -46,7 +46,10 @@ export function* assignments(
 
 /** Two nodes are in one class if they are in the same zone, and count alike in every condition of the product. */
 export function nodeClasses({ system, product }: QuorumModel): Map<string, string> {
-  const rules = product === undefined ? [] : [product.rules, ...product.alternatives.map((each) => each.rulesWith([]))];
+  const rules =
+    product === undefined
+      ? []
+      : [product.rules, ...product.alternatives.map(({ settings }) => product.rulesWithSettings(settings)([]))];
   const conditions = rules.flatMap(({ groups, guaranteedCopies }) => [
     ...groups.flatMap((group) => group.conditions),
     ...(guaranteedCopies === undefined ? [] : [guaranteedCopies]),

@@ -123,13 +123,15 @@ export function simulatedWriteOutage(
   if (outages.length === 0) return undefined;
   const { calibration, prepared, metrics } = findings;
   const isFailover = outages.some((each) => each.leader_lost && !each.planned);
+  const awaitsFailover = outages.some(
+    (each) => each.ongoing && each.node !== undefined && each.node === each.leader_before,
+  );
   const isLost = (metrics.lostWrites?.count ?? 0) > 0 || outages.some((each) => each.lost_writes !== 0);
-  const ofRuns = isLost ? 'possible' : hasTimes(findings) ? 'none' : 'unknown';
   // Runs that lose nothing are only samples of what the product's rules allow.
   const ofRules =
-    isFailover && deployment
+    (isFailover || awaitsFailover) && deployment
       ? lostWritesOf(describedNodes(deployment) ? deployment : { ...deployment, node_count: prepared.request.nodes })
-      : 'none';
+      : undefined;
   const lengthsMs = outages
     .flatMap((each) => [each.min_length_s, each.max_length_s])
     .map((s) => Math.round(1000 * (s ?? Infinity)));
@@ -138,7 +140,7 @@ export function simulatedWriteOutage(
   const maxMs = Math.max(Math.max(...lengthsMs) + (calibration?.overheadMs ?? 0), bounds?.maxMs ?? 0);
   return writeOutage({
     range: maxMs === Infinity ? undefined : { minMs, maxMs },
-    lostWrites: isLost || ofRules === 'none' ? ofRuns : ofRules,
+    lostWrites: isLost ? 'possible' : (ofRules ?? (hasTimes(findings) ? 'none' : 'unknown')),
     calibration,
     roundTripMs: 2 * prepared.request.network.oneWayMs,
   });

@@ -6,7 +6,7 @@ import { settingSections } from '../../src/catalog/products/setting-sections.ts'
 import { omitSettings, readProductSettings } from '../../src/catalog/products/settings.ts';
 import type { Detector } from '../../src/deployment/deployment.ts';
 import { calibrationOf } from '../../src/deployment/detector.ts';
-import { brokenRules } from '../../src/deployment/failover.ts';
+import { flagInvalidTimers } from '../../src/deployment/failover.ts';
 import { DEFAULT_NODE_COUNT } from '../../src/deployment/members.ts';
 import { settingNamed, splitTimers, timerValues } from '../../src/deployment/timers.ts';
 import { type FittedSettings, fitSettings, timeWindow } from '../../src/engines/elections/fitted-settings.ts';
@@ -20,7 +20,6 @@ import { formatList } from '../../src/kernel/format.ts';
 import type { Adjustment } from '../../src/kernel/input-rules.ts';
 import { findNamed } from '../../src/kernel/names.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
-import { call, text } from '../../src/kernel/text.ts';
 import { simulationOf } from './product-model.ts';
 import { PROTOCOL_TIMEOUTS, type TimedDetector } from './protocol-timeouts.ts';
 import type { SimulationToolRequest } from './schema.ts';
@@ -91,7 +90,7 @@ export function productTimeouts({
           ? []
           : [`${formatList(overridden)} took priority over ${formatList(names)}.`],
       ignored: describeUnread(mechanisms === undefined ? names.filter((name) => !read.includes(name)) : []),
-      ...declineBroken(product.title, brokenRules({ detector, settings: fitted })),
+      ...flagInvalidTimers(product),
     },
   };
 }
@@ -99,14 +98,6 @@ export function productTimeouts({
 function describeUnread(names: readonly string[]): IgnoredInput[] {
   const harmlessBecause = 'only the time to detect a failure is simulated';
   return names.length === 0 ? [] : [{ what: `${formatList(names)} had no effect`, harmlessBecause }];
-}
-
-function declineBroken(title: string, rules: readonly string[]): Adjustment<object> | undefined {
-  if (rules.length === 0) return undefined;
-  return {
-    remedy: text`Correct the timeouts, or let ${call('tune_timeouts')} choose them.`,
-    undecided: { reason: `There is no verdict, because the settings break a rule of ${title}. ${rules.join('. ')}.` },
-  };
 }
 
 /** Converts a duration such as `30s` to the unit of the option, which is milliseconds unless it has `unitMs`. */

@@ -35,14 +35,18 @@ export function decidingDefaults(
   if (product === undefined || product.alternatives.length === 0) return [];
   const actual = outcomeOf(system, product, request);
   const isInvalid = product.rules.requires?.some(({ isMet }) => !isMet) === true;
-  return product.alternatives.flatMap(({ settings, assumed, proviso, rulesWith }) => {
+  return product.alternatives.flatMap(({ settings, proviso }) => {
     if (Object.keys(settings).some((name) => stated.includes(name))) return [];
-    const { clause, passes } = outcomeOf(system, { ...product, rulesWith }, request);
+    const { clause, passes } = outcomeOf(
+      system,
+      { ...product, rulesWith: product.rulesWithSettings(settings) },
+      request,
+    );
     // The other settings do not work with the product's default, so the deployment probably overrides it.
     const isNeeded = passes && isInvalid && Object.keys(settings).some((name) => name in product.defaulted);
     if (clause === actual.clause && passes === actual.passes && !isNeeded) return [];
     return {
-      assumed,
+      assumed: Object.fromEntries(Object.entries(product.settings).filter(([name]) => name in settings)),
       settings,
       otherwise: `with ${formatSettings(settings)}, ${clause}${proviso === undefined ? '' : `, provided that ${proviso}`}`,
       changesResult: passes !== actual.passes,

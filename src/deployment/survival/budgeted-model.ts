@@ -28,7 +28,6 @@ export function withBudget(model: QuorumModel, budget: Budget): QuorumModel {
       rulesWith: charged(product.rulesWith),
       rulesIfPromotable: charged(product.rulesIfPromotable),
       rulesWithSettings: (changed) => charged(product.rulesWithSettings(changed)),
-      alternatives: product.alternatives.map((each) => ({ ...each, rulesWith: charged(each.rulesWith) })),
     },
   };
 }

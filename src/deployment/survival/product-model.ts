@@ -19,12 +19,12 @@ import { attempt, fail, renderReceived } from '../../kernel/failure.ts';
 import { plural } from '../../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../../kernel/limits.ts';
 import { arg, text } from '../../kernel/text.ts';
-import { omittedDefaults } from '../deciding-settings.ts';
+import { omittedAlternatives, omittedDefaults } from '../deciding-settings.ts';
 import { type DeployedProduct, type Layout, unconfigured, withSettings } from '../deployment.ts';
 import { DEFAULT_NODE_COUNT, isWitness, membersOf } from '../members.ts';
 import { limitDomains } from './domain-limits.ts';
 import { countedNodes, nodesOfRequest } from './nodes.ts';
-import { type AlternativeRules, MODEL_DEFAULTS, type ProductModel, type QuorumModel } from './quorum-model.ts';
+import { MODEL_DEFAULTS, type ProductModel, type QuorumModel } from './quorum-model.ts';
 import type { SurvivalRequest, SurvivalRequirements } from './request.ts';
 import { domainNames } from './requirements.ts';
 
@@ -106,10 +106,7 @@ export function modelOfProduct(request: SurvivalRequest): QuorumModel {
       settings,
       rulesWithSettings: (changed) => rulesByState(product, members, { ...settings, ...changed }),
       defaulted,
-      alternatives: alternativesOf(product, members, settings, [
-        ...usualValues(omitted, members, settings),
-        ...openAlternatives(product),
-      ]),
+      alternatives: alternativesOf(product, omitted, members, settings),
     },
     formula: `${releaseOf(product)}: ${rules.formula}`,
     requestedTolerance: failures,
@@ -173,35 +170,20 @@ function rulesByState(
     );
 }
 
-/** A topic or a queue often overrides the product's default. */
-function usualValues(
-  omitted: readonly AssumedDefault[],
-  members: readonly Member[],
-  settings: SettingValues,
-): Alternative[] {
-  return omitted.flatMap(({ name, productDefault, values }) => {
-    const [usual] = values?.(dataHolders(members).length, settings) ?? [];
-    return productDefault === undefined || usual === undefined ? [] : { settings: { [name]: usual.value } };
-  });
-}
-
-function openAlternatives({ alternatives = [], stated }: Product): Alternative[] {
-  return alternatives.filter(({ settings }) => Object.keys(settings).every((name) => !(name in stated)));
-}
-
+/** A topic or a queue often overrides the product's default, so its usual value is an alternative too. */
 function alternativesOf(
   product: Product,
+  omitted: readonly AssumedDefault[],
   members: readonly Member[],
   current: SettingValues,
-  alternatives: readonly Alternative[],
-): AlternativeRules[] {
-  return alternatives.flatMap((alternative) => {
-    const names = Object.keys(alternative.settings);
-    const rulesWith = rulesByState(product, members, { ...current, ...alternative.settings });
-    const rules = attempt(() => rulesWith([]));
-    if (!rules.ok || rules.value.requires?.some(({ isMet }) => !isMet) === true) return [];
-    const assumed = Object.fromEntries(Object.entries(current).filter(([name]) => names.includes(name)));
-    return [{ ...alternative, assumed, rulesWith }];
+): Alternative[] {
+  const usual = omitted.flatMap(({ name, productDefault, values }) => {
+    const [first] = values?.(dataHolders(members).length, current) ?? [];
+    return productDefault === undefined || first === undefined ? [] : { settings: { [name]: first.value } };
+  });
+  return [...usual, ...omittedAlternatives(product)].filter(({ settings }) => {
+    const rules = attempt(() => product.rules(members, { ...current, ...settings }));
+    return rules.ok && (rules.value.requires ?? []).every(({ isMet }) => isMet);
   });
 }
 

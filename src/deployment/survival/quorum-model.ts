@@ -8,12 +8,6 @@ import type { QuorumSystem } from '../../engines/quorum/quorum-system.ts';
 import type { Text } from '../../kernel/text.ts';
 import type { MembershipReport } from '../../runtime/schemas/cluster.ts';
 
-export interface AlternativeRules extends Alternative {
-  /** The values that are assumed for the same settings. */
-  readonly assumed: SettingValues;
-  readonly rulesWith: ProductModel['rulesWith'];
-}
-
 export interface ProductModel {
   readonly members: readonly Member[];
   /** The rules while all nodes are up. */
@@ -27,7 +21,7 @@ export interface ProductModel {
   /** The omitted settings that have the product's own default, in place of the value of a typical deployment. */
   readonly defaulted: SettingValues;
   /** The product's alternatives to the settings that the request omits. */
-  readonly alternatives: readonly AlternativeRules[];
+  readonly alternatives: readonly Alternative[];
 }
 
 export interface QuorumModel {
