@@ -84,13 +84,10 @@ const retries = toolCaller<RetryReport>('generate_retry_config');
 const RETRY_HARM = /^(?:The requested settings|The settings|quorate’s default settings) (?!are safe|\(the library)/;
 
 /** Every warning counts. */
-function harmsOf({ summary, warnings = [] }: { summary: string; warnings?: RetryReport['warnings'] }): string[] {
+function harmsOf({ summary, problem, warnings = [] }: Partial<RetryReport>): string[] {
   // The errors of an outage and the lack of a key are facts, which no chosen value causes or avoids.
-  const isFromFacts =
-    /^The settings let calls fail during the outage(?:, because they cannot safely|\. (?:No timeout|The settings for))/.test(
-      summary,
-    );
-  return [...(RETRY_HARM.test(summary) && !isFromFacts ? [summary] : []), ...warnings.map(({ rule }) => rule)];
+  const isChosen = summary !== undefined && RETRY_HARM.test(summary) && problem !== 'unretried_outage';
+  return [...(isChosen ? [summary] : []), ...warnings.map(({ rule }) => rule)];
 }
 
 const rarely = <Value>(...values: Value[]) =>
@@ -164,7 +161,7 @@ async function checkRetryAnswer(input: object): Promise<Rendered<RetryReport>> {
   }
   expect.soft(summary, call).not.toMatch(/unsafe|cannot outlast/);
   const again = await retries.resultOf({ ...input, ...(brief.policy ?? policy), response_format: 'brief' });
-  if (harmsOf(answer).length === 0) expect.soft(harmsOf(again), call).toEqual([]);
+  if (harmsOf(answer).length === 0) expect.soft([harmsOf(again), again.problem], call).toEqual([[], answer.problem]);
   if (configs.length === 0 && harmsOf(answer).length === 0) expect.soft(again.policy, call).toEqual(policy);
   return answer;
 }

@@ -23,6 +23,7 @@ export function briefReport(report: Fields, request: RetryRequest): BriefResult<
   const couldRetryMore = request.retry_on === undefined && !defaultErrors(request).includes('timeout');
   return {
     ...(showsPolicy ? { policy: report.policy } : { configs: report.configs }),
+    problem: report.problem,
     warnings: report.warnings,
     idempotency: required || couldRetryMore ? report.idempotency : { required },
     success_probability: roundSignificantDeep(report.success_probability),

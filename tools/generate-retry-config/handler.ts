@@ -72,6 +72,7 @@ export function handleGenerateRetryConfig(
       basis: SIMULATED_PROBLEMS.includes(harmful?.problem) ? 'sampled' : 'proof',
       exercised: { policies: 1 },
     }),
+    ...(harmful?.problem && { problem: harmful.problem }),
     ...(isReturned && { policy: policyRow(analysis) }),
     warnings,
     configs: isReturned ? configRows(analysis) : [],

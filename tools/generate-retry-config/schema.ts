@@ -126,6 +126,7 @@ export const retryReportSchema = z.object({
     })
     .optional()
     .describe('The given and the chosen values; absent if the arguments admit no safe settings.'),
+  problem: z.string().optional().describe('Stable name of the problem behind `violated`, such as unretried_outage.'),
   warnings: z
     .array(
       z.object({

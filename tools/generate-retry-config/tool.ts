@@ -17,7 +17,15 @@ export const generateRetryConfigTool = defineTool({
   notFor: 'election timeouts, or testing the code (test_service)',
   input: retryRequestSchema,
   output: retryReportSchema,
-  briefKeeps: ['policy?', 'configs?', 'warnings?', 'idempotency.required', 'success_probability', 'amplification'],
+  briefKeeps: [
+    'problem?',
+    'policy?',
+    'configs?',
+    'warnings?',
+    'idempotency.required',
+    'success_probability',
+    'amplification',
+  ],
   diagram: chartsField('Retries and load'),
   examples: [
     {
