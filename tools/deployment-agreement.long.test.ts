@@ -128,13 +128,13 @@ describe.each(CASES)('%s deployments', (_, cases: readonly Case[]) => {
 
   test('the analysis and the review give the same verdict on one failure', async () => {
     for (const deployment of cases) {
-      // The analysis derives a missing size from the requirement, and the review assumes none.
-      if (Object.keys(deployment).length === 1) continue;
       const { verdict, checks = {} } = await analyze(deployment, { failure_tolerance: 1 });
       // The analysis also requires that the quorums intersect.
       if (verdict === undefined || (verdict === 'violated' && checks.survives_node_loss)) continue;
       const { claims = [] } = await review(deployment, { kind: 'survives_failures', failures: 1 });
-      expect.soft(claims[0]?.verdict ?? 'unknown', JSON.stringify(deployment)).toBe(verdict);
+      // The analysis derives a missing size from the requirement. A claim without a size cannot be checked.
+      const expected = Object.keys(deployment).length === 1 ? 'unknown' : verdict;
+      expect.soft(claims[0]?.verdict ?? 'unknown', JSON.stringify(deployment)).toBe(expected);
     }
   });
 
@@ -181,7 +181,7 @@ describe.each(CASES)('%s deployments', (_, cases: readonly Case[]) => {
         const context = JSON.stringify({ deployment, ranges });
         // The simulator adds its own runs to the range.
         expect.soft(min_ms <= first.max_ms && max_ms >= 0.95 * first.max_ms, context).toBe(true);
-        if (tuned.write_outage?.lost_writes === 'none') expect.soft(lost_writes, context).not.toBe('possible');
+        expect.soft(lost_writes, context).toBe(first.lost_writes);
         if (ranges.every((each) => each.client_errors.source !== 'assumed'))
           expect.soft(client_errors, context).toEqual(first.client_errors);
       }
@@ -207,7 +207,8 @@ test.each(PRODUCTS.map((product) => [product.id, product] as const))(
         for (const { name, default: value } of settings.filter((each) => !(each.name in base))) {
           // The size of a quorum queue, for example, states the type of the queue.
           const implied = assumedDefaults.filter(({ impliedBy }) => impliedBy?.includes(name)).map((each) => each.name);
-          if ([name, ...implied].some((each) => omitted.summary?.includes(each))) continue;
+          if (omitted.verdict === 'unknown' && [name, ...implied].some((each) => omitted.summary?.includes(each)))
+            continue;
           const stated = await ask({ ...base, [name]: value });
           expect.soft(stated.verdict, `${name}=${value}: ${stated.summary}`).toBe(omitted.verdict);
         }

@@ -85,6 +85,8 @@ test.each([
   ['kafka', KAFKA, 'none'],
   ['patroni', {}, 'possible'],
   ['redis-sentinel', {}, 'possible'],
+  ['consul', {}, 'none'],
+  ['kafka with zookeeper', KAFKA, 'none'],
 ])('every tool gives the same lost writes for %s with %j: %s', async (system, settings, expected) => {
   const deployment = { system, settings, nodes: 3 };
   const results = await Promise.all([
@@ -119,9 +121,15 @@ test('a decisive setting in a configuration file withholds the verdict of an aud
     verdict: 'unknown',
     summary: expect.stringContaining('unsafe-no-fsync'),
   });
+  for (const line of ['some-unknown-key: true', 'ETCD_SOME_KEY=1', 'some-directive yes'])
+    expect(await audit(line)).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringMatching(/some.(unknown|key|directive)/i),
+    });
 });
 
 test.each([
+  [{ system: 'etcd', nodes: 3, down: ['n1', 'n2'] }, { nodes: 3, quorum_size: 2 }, 'violated'],
   [{ system: 'etcd', sites: { a: 3, b: 2 } }, { nodes: 5, quorum_size: 3 }, 'violated'],
   [{ system: 'galera', nodes: 3, consistency_requirement: 'linearizable' }, { nodes: 3 }, 'unknown'],
   [{ system: 'cassandra', nodes: 3, consistency_requirement: 'causal' }, { nodes: 3 }, 'violated'],
@@ -154,6 +162,7 @@ test('the review does not confirm an edited outage or retry policy', async () =>
     configuration: { ...configuration, retry },
   };
   expect(await call('review_solution', { problem, solution })).toMatchObject({
+    verdict: 'violated',
     not_checked: [{ path: 'configuration.retry.max_attempts' }, { path: 'write_outage' }],
   });
 });
@@ -204,4 +213,30 @@ test.each([
   const settings = { num_replicas: 3, ...added };
   const { summary } = await call('solve_problem', { problem_type: 'replication', system: 'nats', nodes: 3, settings });
   expect(summary.includes('can lose acknowledged writes')).toBe(isReported);
+});
+
+test('a claim cannot hide behind the wording of an assumption', async () => {
+  const problem = { problem_type: 'consensus', system: 'etcd', nodes: 3 };
+  const claims = [{ kind: 'survives_failures', failures: 1 }];
+  const solution = { protocol: 'etcd', claims, summary: 'Assumed: the cluster survives every partition.' };
+  expect(await call('review_solution', { problem, solution })).toMatchObject({
+    verdict: 'unknown',
+    not_checked: [{ path: 'summary' }],
+  });
+});
+
+test.each([
+  [{ a: 2, b: 2, c: 2 }, undefined, 'writes continue, if each group has at most 1 replica per site'],
+  [{ a: 3, b: 3 }, 'violated', 'writes stop'],
+])('the partitions of a design are spread over the sites %j', async (sites, verdict, summary) => {
+  const result = await call('solve_problem', { problem_type: 'partitioning', sites });
+  expect([result.verdict, result.summary]).toEqual([verdict, expect.stringContaining(summary)]);
+});
+
+test('MongoDB keeps its primary with an election timeout below the heartbeat interval', async () => {
+  const deployment = { system: 'mongodb', settings: { w: 'majority', electionTimeoutMillis: 1500 } };
+  const tuned = await call('tune_timeouts', { ...deployment, rtt_ms: 2 });
+  const simulated = await call('run_simulation', { ...deployment, scenario: 'leader-lost', runs: 2 });
+  expect(simulated.verdict).toBe('holds');
+  expect(tuned.write_outage?.min_ms).toBe(simulated.write_outage?.min_ms);
 });

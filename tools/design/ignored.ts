@@ -46,7 +46,8 @@ export function ignoredInReview(problem: Problem, solution: ProposedSolution): I
       `.${field}`,
     ),
   );
-  const isAboutOutage = solution.summary !== undefined || claims.some(({ kind }) => kind === 'writable_now');
+  const isAboutOutage =
+    (solution.summary ?? solution.configuration) !== undefined || claims.some(({ kind }) => kind === 'writable_now');
   return [
     ...ignoredWhen(true, unusedNumbers, 'that kind of claim does not use this number'),
     ...ignoredWhen(problem.product === undefined, ['problem.settings'], 'no system is given'),

@@ -23,6 +23,8 @@ import type { DistributedProblem } from '../../src/runtime/schemas/problem.ts';
 export type Problem = Omit<DistributedProblem, 'system' | 'settings'> & {
   readonly product?: DeployedProduct | undefined;
   /** The members with their roles. They do not apply to a design of another size. */
+  /** The sentences in which the reader states its assumptions. A solution to this problem may repeat them. */
+  readonly readingNotes?: readonly string[];
   readonly members?: DescribedNode[] | undefined;
 };
 

@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { present } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { InputRule } from '../../src/kernel/input-rules.ts';
+import { spellText } from '../../src/kernel/text.ts';
 import { defineTool, type ResultBody, type RunReader } from '../../src/runtime/registry/define-tool.ts';
 import {
   basisFields,
@@ -15,6 +16,7 @@ import { type ProposedSolution, proposedSolutionSchema } from '../../src/runtime
 import { deploymentField } from '../../src/runtime/schemas/system.ts';
 import { copied } from '../../src/runtime/schemas/unlisted.ts';
 import { ignoredInReview } from '../design/ignored.ts';
+import type { Problem } from '../design/problem.ts';
 import { PROBLEM_RULES } from '../design/read-problem.ts';
 import type { Check } from '../design/review/check.ts';
 import { type Review, reviewSolution } from '../design/review.ts';
@@ -81,11 +83,12 @@ const output = z.object({
 type Input = z.output<typeof input>;
 
 /** Applies a rule of `solve_problem` to the reviewed problem. */
-function forProblem(rule: InputRule<Input['problem']>): InputRule<Input> {
+function forProblem(rule: InputRule<Problem>): InputRule<Input> {
   return (given, budget) => {
-    let { problem } = given;
+    let problem: Problem = given.problem;
     return present([rule(problem, budget)].flat()).map(({ change, ...notes }) => {
-      problem = { ...problem, ...change };
+      const stated = [...present(notes.conditions), ...present(notes.facts)].map((each) => spellText(each));
+      problem = { ...problem, ...change, readingNotes: [...(problem.readingNotes ?? []), ...stated] };
       return { ...notes, change: { problem } };
     });
   };

@@ -57,7 +57,7 @@ function compare(
   const configuredMs = new Set(
     Object.entries(settings).flatMap(([key, { value }]) => (key.endsWith('Ms') ? [value] : [])),
   );
-  const quoted = (solution.claims ?? []).flatMap(({ text }) => text ?? []);
+  const quoted = [...(solution.claims ?? []).flatMap(({ text }) => text ?? []), ...(problem.readingNotes ?? [])];
   const classified = passagesOf(solution).flatMap(({ key, path, sentences }) => {
     const recomputed = generated.filter((passage) => passage.key === key).flatMap((passage) => passage.sentences);
     // An exact match is not also compared with other sentences.
@@ -68,7 +68,7 @@ function compare(
       }
       const computed = unmatched.find((each) => contradicts(claim, each, configuredMs));
       if (computed === undefined) {
-        const isClaim = !claim.startsWith('Assumed: ') && !quoted.some((text) => text.includes(claim));
+        const isClaim = !quoted.some((text) => text.includes(claim));
         return { checks: [], unread: isClaim ? [{ path, text: claim }] : [] };
       }
       const refutation = { computed, evidence: 'solve_problem on the same problem' };

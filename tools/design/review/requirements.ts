@@ -8,16 +8,20 @@ import { checkClaims } from './claims.ts';
 
 /** Returns only the violated ones. `checkProtocol` covers linearizability. */
 export function checkRequirements(solution: ProposedSolution, context: ReviewContext): Check[] {
-  return solution.configuration === undefined ? [] : [...checkSites(solution, context), ...checkCausality(context)];
+  if (solution.configuration === undefined) return [];
+  const { sites = {}, down } = context.problem;
+  return [
+    ...(Object.keys(sites).length > 1 ? checkUnclaimed('survives_site_loss', 'problem.sites', solution, context) : []),
+    ...(down === undefined ? [] : checkUnclaimed('writable_now', 'problem.down', solution, context)),
+    ...checkCausality(context),
+  ];
 }
 
-function checkSites(solution: ProposedSolution, context: ReviewContext): Check[] {
-  const kind = 'survives_site_loss';
-  if (Object.keys(context.problem.sites ?? {}).length < 2 || solution.claims?.some((each) => each.kind === kind))
-    return [];
+function checkUnclaimed(kind: string, path: string, solution: ProposedSolution, context: ReviewContext): Check[] {
+  if (solution.claims?.some((each) => each.kind === kind)) return [];
   return checkClaims({ ...solution, claims: [{ kind }] }, context)
     .filter(({ verdict }) => verdict === 'violated')
-    .map(({ claim, computed, evidence }) => ({ path: 'problem.sites', claim, refutation: { computed, evidence } }));
+    .map(({ claim, computed, evidence }) => ({ path, claim, refutation: { computed, evidence } }));
 }
 
 function checkCausality({ problem }: ReviewContext): Check[] {

@@ -63,10 +63,17 @@ export function designShortfall(
 ): Shortfall {
   if (situation === undefined) return undefined;
   const { isWritable, sitesSurvived, nodesDown } = situation;
-  const lost = down === undefined ? Math.max(0, ...Object.values(sites)) : nodesDown;
+  const lost = down === undefined ? replicasPerSite(sites, replicas) : nodesDown;
   const isOneGroup = sizes !== undefined && replicas === nodes;
   const continues = isOneGroup ? (isWritable ?? sitesSurvived !== 0) : lost <= replicas - writeQuorum;
   return continues ? undefined : 'violated';
+}
+
+/** The most replicas of one group at a site, if the groups are spread as evenly as the sites allow. */
+function replicasPerSite(sites: NonNullable<Problem['sites']>, replicas: number): number {
+  const sizes = Object.values(sites);
+  const fits = (most: number): boolean => sizes.reduce((sum, size) => sum + Math.min(size, most), 0) >= replicas;
+  return Array.from({ length: replicas + 1 }, (_, most) => most).find(fits) ?? Math.max(0, ...sizes);
 }
 
 const INDEPENDENCE = 'Nodes fail independently of each other.';
@@ -98,8 +105,8 @@ export function productUsesProtocol({ product }: Problem, { candidate, nodes }: 
 }
 
 /**
- * The deployment analysis assumes one consensus group on all nodes. Other designs are judged by their own quorums, for
- * the worst placement of a group's replicas.
+ * The deployment analysis assumes one consensus group on all nodes. Other designs are judged by their own quorums, with
+ * each group spread over the sites.
  */
 function describeDeployment(
   { sites, down }: Problem,
@@ -115,13 +122,14 @@ function describeDeployment(
       ? 'writes stop'
       : `writes stop for data with more than ${plural(replicas - writeQuorum, 'replica')} on the lost nodes`;
   };
+  const perSite = replicasPerSite(sites ?? {}, replicas);
+  const isSpread = perSite <= replicas - writeQuorum && perSite < Math.max(...Object.values(sites ?? {}));
+  const placement = isSpread ? `, if each group has at most ${plural(perSite, 'replica')} per site` : '';
   return [
     ...(down === undefined
       ? []
       : [`With ${plural(situation.nodesDown, 'node')} down, ${outcome(situation.nodesDown)}.`]),
-    ...(sites === undefined
-      ? []
-      : [`After the loss of the largest site, ${outcome(Math.max(...Object.values(sites)))}.`]),
+    ...(sites === undefined ? [] : [`After the loss of the largest site, ${outcome(perSite)}${placement}.`]),
   ];
 }
 
