@@ -1,17 +1,23 @@
 /** Reads the product of a request, and declines one whose reads the model may not describe. */
 
+import { DEFAULT_ORIGIN } from '../../src/catalog/products/likely-values.ts';
 import { formatSettings } from '../../src/catalog/products/settings.ts';
+import { omittedDefaults } from '../../src/deployment/deciding-settings.ts';
 import { statedSettings, withoutSettings, withSettings } from '../../src/deployment/deployment.ts';
 import { flagInvalidTimers } from '../../src/deployment/failover.ts';
 import { requirePlainMembers } from '../../src/deployment/members.ts';
 import { readDeployment } from '../../src/deployment/read.ts';
 import { requireModeled } from '../../src/deployment/unmodeled-settings.ts';
+import { analyzeGuarantees } from '../../src/engines/consistency/guarantees/analyze-guarantees.ts';
 import type { SettingValues } from '../../src/engines/protocols/settings.ts';
 import { present } from '../../src/kernel/answer.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
+import { attempt } from '../../src/kernel/failure.ts';
 import type { Adjustment, Adjustments, InputRule } from '../../src/kernel/input-rules.ts';
+import { applyInputRules } from '../../src/kernel/input-rules.ts';
 import { nameKey } from '../../src/kernel/names.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { configFrom } from './configuration.ts';
 import { GENERIC_ARGUMENT_RULES } from './generic-arguments.ts';
 import { type ConsistencyArguments, type ConsistencyRequest, REPLICAS_MAX } from './schema.ts';
 import { CONSISTENCY_TOPICS, decidingFactOf, declineProduct, declineVariant, doubted } from './unmodeled-report.ts';
@@ -22,6 +28,7 @@ export const CONSISTENCY_INPUT_RULES = [
   declineVariant,
   read,
   declineProduct,
+  withholdAssumed,
   applyProductRules,
   useReadRouting,
   classifySettings,
@@ -71,6 +78,35 @@ function applyProductRules(request: ConsistencyRequest): Adjustments<Consistency
     current = { ...current, ...change };
     return { ...notes, change, ...(doubt && doubted(doubt)) };
   });
+}
+
+/** Without `replicas`, the size is the tool's default, which a product's own default may contradict. */
+function withholdAssumed(request: ConsistencyRequest, _: Budget, provided: readonly string[] = []): Adjusted {
+  const { product, required = [], replicas } = request;
+  if (product === undefined || required.length === 0 || provided.includes('replicas')) return undefined;
+  const verdictWith = (settings: SettingValues): string | undefined => {
+    const changed = { ...request, product: withSettings(product, settings) };
+    const found = attempt(() => analyzeGuarantees(configFrom(applyInputRules(changed, [applyProductRules]).input)));
+    if (!found.ok) return undefined;
+    return found.value.violates.some(({ model }) => required.includes(model)) ? 'is violated' : 'holds';
+  };
+  for (const { name, values } of omittedDefaults(product)) {
+    const likely = values?.(replicas, product.values) ?? [];
+    const hasOwnDefault = likely.some(
+      ({ value, origin }) => origin === DEFAULT_ORIGIN && value === product.values[name],
+    );
+    const cases = likely.map(({ value }) => ({ [name]: value }));
+    if (!hasOwnDefault || new Set(present(cases.map(verdictWith))).size < 2) continue;
+    const results = cases.map((each) => `With ${formatSettings(each)}, the requirement ${verdictWith(each)}.`);
+    return {
+      remedy: text`Add ${name} to ${arg('settings')}.`,
+      undecided: {
+        reason: `The verdict depends on a missing setting. ${results.join(' ')}`,
+        assumption: `there are ${replicas} replicas`,
+      },
+    };
+  }
+  return undefined;
 }
 
 function classifySettings(request: ConsistencyRequest): Adjusted {

@@ -65,7 +65,7 @@ test('a setting that selects the given read path is not called ineffective', asy
 test.each<[string, object, RegExp]>([
   ['nats', {}, /Core NATS is not modeled/],
   ['core NATS', {}, /No guarantee was confirmed/],
-  ['NATS JetStream', {}, /^NATS on 3 replicas/],
+  ['NATS JetStream', {}, /With num_replicas=1, the requirement holds.* NATS on 3 replicas/],
   ['postgres', { settings: { synchronous_standby_names: 'FIRST 2 (a,b,c)' } }, /on at least 2 of them, and promote/],
   ['postgres', { settings: { synchronous_standby_names: 'ANY 1 (a,b,c)' } }, /on at least 3 of them, and promote/],
 ])('%s with %j states the fact that the model omits', async (system, input, fact) => {
