@@ -83,7 +83,7 @@ function increment(name: string, verdict: string): void {
 
 async function measureBrief(set: string, incident: LabeledIncident, complete: Interpretation): Promise<void> {
   const [first] = complete.findings;
-  if (first === undefined || first.mode === 'healthy' || first.mode === 'insufficient_evidence') return;
+  if (first === undefined || first.mode === 'healthy') return;
   const brief = await briefAnswer(incident.logs);
   const isQuoted = quotesProof(brief, incident, complete);
   if (isVerbose && !isQuoted) process.stdout.write(`proof not quoted ${set} | ${incident.name}\n`);

@@ -34,8 +34,10 @@ const windowsOf = async (logs: Logs) =>
 
 test('a bad deployment has the window and the counts of the probe, its first error and its version', async () => {
   const { summary, outages = [], digest = [] } = await interpret(BAD_DEPLOYMENT);
-  expect(summary).toMatch(/11 of 22 requests to checkout failed.*all on GET \/quote\. So did 11 of 64 to gateway/);
-  expect(summary).toMatch(/In 11 of 11 traces.*KeyError: 'shipping_rates'.*checkout started version 2\.15\.0\.$/);
+  expect(summary).toMatch(
+    /11 of 22 requests to checkout failed.*all on GET \/quote\. In the whole input, so did 11 of 296 to gateway/,
+  );
+  expect(summary).toMatch(/In 11 of 11 traces.*KeyError: 'shipping_rates'.*checkout started version 2\.15\.0 /);
   expect(outages).toHaveLength(1);
   expect(Math.abs(Date.parse(outages[0]?.started_at ?? '') - FAULT_MS)).toBeLessThan(100);
   expect(outages[0]?.length_s).toBeCloseTo(22.8, 0);
@@ -52,7 +54,7 @@ test('the page has a lane for each service', async () => {
   const { page_html = '' } = await interpret(BAD_DEPLOYMENT, { include: ['page_html'] });
   expect(page_html).toContain('>11 of 116 requests failed');
   expect(page_html).toMatch(/<title>[^<]*2\.15\.0/);
-  expect(page_html).toMatch(/<title>[^<]*Exception on \/quote/);
+  expect(page_html).toMatch(/11 × .*Exception on \/quote/s);
 });
 
 test('a rollout with routine 4xx, startup warnings and a rare error is no change', async () => {

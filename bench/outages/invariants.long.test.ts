@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { outageRecord } from '../../src/engines/logs/cluster/outages/outage-record.ts';
-import { isMessageRow } from '../../src/engines/logs/report/digest.ts';
 import { diagnose, type Interpretation } from '../../src/engines/logs/report/report.ts';
 import { hostOf } from '../../src/engines/logs/table/timeline/incident.ts';
 import { assembleTestIncident, readTestLog } from '../../src/engines/logs/testdata/all-formats.ts';
@@ -55,7 +54,7 @@ test.each(RUNS)('$id', (run) => {
   }
 });
 
-function impossibleStatements({ situation, outages, findings, digest }: Interpretation, run: Run): string[] {
+function impossibleStatements({ situation, outages, findings, measurements }: Interpretation, run: Run): string[] {
   const problems: string[] = [];
   const check = (holds: boolean, problem: string, subject: unknown): void => {
     if (!holds) problems.push(`${problem}: ${JSON.stringify(subject)}`);
@@ -78,13 +77,9 @@ function impossibleStatements({ situation, outages, findings, digest }: Interpre
     check(kind !== 'partition' || isApart, 'cut off from itself', { node, apart });
   }
   for (const { fromMs, untilMs, cause } of findings) check(fromMs <= untilMs, 'a finding ends before it begins', cause);
-  for (const { fromMs, untilMs, count, message } of digest.filter(isMessageRow).map(({ head }) => head)) {
-    check(fromMs <= untilMs && count > 0, 'an empty row', message.text);
-    check(
-      fromMs === 0 || (fromMs <= period.untilMs + 1 && untilMs >= period.fromMs),
-      'a row outside the period',
-      message.text,
-    );
+  for (const { fromMs, untilMs, count, text } of measurements.groups) {
+    check(fromMs <= untilMs && count > 0, 'an empty row', text);
+    check(fromMs === 0 || (fromMs <= period.untilMs + 1 && untilMs >= period.fromMs), 'a row outside the period', text);
   }
   return problems;
 }

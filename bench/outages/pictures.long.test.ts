@@ -71,7 +71,7 @@ test('the etcd example has its outage on one axis, and the remedy of its summary
   const { exported, html, svg, summary } = await draw({ paths: etcdExample() });
   expect(exported.outages.map(({ label }) => label)).toEqual(['Writes stop for 14 s']);
   expect(textOf(svg)).toContain(summary);
-  expect(html).toMatch(/Compact the history and defragment.*Do now<\/h2>\n<ol>\n<li>Back up.*Changes<\/h2>/s);
+  expect(html).toMatch(/Compact the history and defragment.*Do now<\/h2>\n<ol>\n<li>Back up.*Totals<\/h2>/s);
   expect(pageMarkup(html).match(/<figure/g)).toHaveLength(1);
 });
 

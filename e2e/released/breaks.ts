@@ -13,6 +13,11 @@ interface Break {
 
 export const BREAKS: readonly Break[] = [
   {
+    commands: ['quorate logs examples/fleet'],
+    lacks: ['until'],
+    step: '`findings` is empty unless a known cluster shows a fault or its health',
+  },
+  {
     commands: [
       'quorate call tune_timeouts system=etcd rtt_ms=130 setting_ms=1000',
       `quorate call tune_timeouts '{"nodes":5,"rtt_ms":4,"election_timeout_min_ms":150,"election_timeout_max_ms":155}'`,

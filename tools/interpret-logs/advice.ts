@@ -138,14 +138,7 @@ const CONSENSUS_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
 
 export function adviceFor(finding: Diagnosis, situation: Situation): Advice {
   const { mode, certainty, isInjected } = finding;
-  if (
-    certainty === 'possible' ||
-    isInjected === true ||
-    mode === 'healthy' ||
-    mode === 'insufficient_evidence' ||
-    mode === 'requests_refused'
-  )
-    return NONE;
+  if (certainty === 'possible' || isInjected === true || mode === 'healthy' || mode === 'requests_refused') return NONE;
   if (isExplained(finding)) return PRECAUTION;
   // A minority of a consensus group commits nothing, so the steps for a partition do not apply.
   if (finding.outage?.trigger === 'rejoin' && finding.outage.loss === undefined) return REJOINED;
@@ -190,7 +183,6 @@ const CLUSTER_EVENTS: ReadonlySet<EventType> = new Set<EventType>([
 /** The timeouts that a comparison of logs cites are symptoms, so their settings would mislead. */
 export function settingOf({ mode, basis, evidence }: Diagnosis, { events }: Situation): string | undefined {
   if (basis === 'logs' || mode === 'healthy' || BENIGN.has(mode)) return undefined;
-  // An inconclusive finding cites lines instead of events.
   const cited = evidence.map((each) =>
     isEvent(each) ? each : events.find(({ source, line }) => source === each.source && line === each.line),
   );

@@ -21,8 +21,8 @@ test.each([
   ['postgresql', OLD_TIMELINE, 'LOG: started streaming WAL from primary at 0/5000000 on timeline 4'],
   ['mongodb', 'E REPL Too stale to catch up', 'I REPL No longer too stale. Able to start syncing'],
 ])('a success refutes only an earlier error of %s', async (system, error, success) => {
-  expect((await firstFinding(system, [error, success]))?.mode).toBe('insufficient_evidence');
-  expect((await firstFinding(system, [success, error]))?.mode).not.toBe('insufficient_evidence');
+  expect((await firstFinding(system, [error, success]))?.mode).toBeUndefined();
+  expect((await firstFinding(system, [success, error]))?.mode).toBeDefined();
 });
 
 test.each([
@@ -34,7 +34,7 @@ test.each([
   ['etcd', 'kernel: I/O error, dev sr0, sector 0'],
   ['etcd', 'ERROR read /dev/ptmx: input/output error'],
 ])('a harmless message of %s names no failure: %s', async (system, line) => {
-  expect((await firstFinding(system, [line]))?.mode).toMatch(/^(?:healthy|insufficient_evidence)$/);
+  expect((await firstFinding(system, [line]))?.mode ?? 'healthy').toBe('healthy');
 });
 
 test.each([
@@ -43,14 +43,14 @@ test.each([
   ['pd', '[WARN] ["clock offset"] [jet-lag=6.2s]', 'process_pause'],
   ['redis', '# Lagging replica 10.1.1.7:6379 reported offset 9 behind master', 'data_loss_risk'],
   ['rabbitmq', 'disconnected node rabbit@b in order to prevent overlapping partitions', 'partial_partition'],
-  [
-    'cockroachdb',
-    'unable to dial n2: authentication handshake failed: context deadline exceeded',
-    'insufficient_evidence',
-  ],
   ['etcd', 'ERROR mkdir /sys/fs/cgroup/memory/a: no space left on device', 'resource_alarm'],
 ])('a message of %s with several causes is uncertain: %s', async (system, line, mode) => {
   expect(await firstFinding(system, [line])).toMatchObject({ mode, certainty: 'possible' });
+});
+
+test('a handshake that times out is no failure of authentication', async () => {
+  const line = 'unable to dial n2: authentication handshake failed: context deadline exceeded';
+  expect(await firstFinding('cockroachdb', [line])).toBeUndefined();
 });
 
 const SCRIPT_ERROR = 'WSREP_SST: [ERROR] the backup tool failed';

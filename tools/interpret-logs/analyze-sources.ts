@@ -5,8 +5,7 @@ import { BENIGN } from '../../src/engines/logs/cluster/certainty.ts';
 import type { Diagnosis } from '../../src/engines/logs/cluster/rank-findings.ts';
 import { measureSignals } from '../../src/engines/logs/measure/signals/measure-signals.ts';
 import { type Meter, metered, UNMETERED } from '../../src/engines/logs/model/meter.ts';
-import { diagnose, type Interpretation, type Part } from '../../src/engines/logs/report/report.ts';
-import { withSignals } from '../../src/engines/logs/report/with-signals.ts';
+import { diagnose, type Interpretation } from '../../src/engines/logs/report/report.ts';
 import { failNotALog, mayBeLog } from '../../src/engines/logs/table/file-kind.ts';
 import type { LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
@@ -35,7 +34,9 @@ export function analyzeSources(
   const analysis = analyzeLogs(sources, input, budget, onAssembled);
   const { signals } = sources;
   if (signals === undefined) return analysis;
-  return { ...analysis, ...withSignals(analysis, measureSignals(signals, periodOf(input, signals))) };
+  const measured = measureSignals(signals, periodOf(input, signals));
+  // A change is no cause, but it rules out a healthy result.
+  return { ...(measured.origin === undefined ? analysis : withoutClearance(analysis)), signals: measured };
 }
 
 function analyzeLogs(
@@ -54,11 +55,7 @@ function analyzeLogs(
     if (logs === sources.logs) onAssembled?.(assembled);
     const incident = endAtFirstTruncation(assembled, endsEarly);
     const interpretation = diagnose({ ...incident, ...defined({ period: periodOf(input, incident) }) });
-    const unmetered = <Each extends Part>(part: Each): Each => ({
-      ...part,
-      situation: { ...part.situation, meter: UNMETERED },
-    });
-    return unmetered({ ...interpretation, cluster: unmetered(interpretation.cluster) });
+    return { ...interpretation, situation: { ...interpretation.situation, meter: UNMETERED } };
   };
   const { logs, truncated } = sources;
   const isSmall = logs.reduce((sum, { events }) => sum + events.length, 0) <= FALLBACK_EVENTS;
@@ -79,12 +76,6 @@ function analyzeLogs(
   return { ...withSupportedFindings(result, sources, true), partial };
 }
 
-/** The analysis as the cluster's members show it, which no other log changes. */
-export function ofCluster(analysis: Analysis): Analysis {
-  const { situation, outages } = analysis.cluster;
-  return { ...analysis, situation, outages: analysis.outages.filter((outage) => outages.includes(outage)) };
-}
-
 /** Ends all logs at the earliest truncation point; otherwise the truncated node would appear to have crashed. */
 function endAtFirstTruncation(incident: Incident, endsEarly: (source: number) => boolean): Incident {
   const lastEvents = new Map(incident.events.map(({ source, timeMs }) => [source, timeMs]));
@@ -99,43 +90,23 @@ function withSupportedFindings(
   sources: LogSources,
   isPartial: boolean,
 ): Interpretation {
-  const [first, ...others] = interpretation.findings as [Diagnosis, ...Diagnosis[]];
-  const inconclusive = (cause: string, confirmWith: string): Interpretation => ({
-    ...interpretation,
-    episodes: [],
-    outages: [],
-    findings: [
-      {
-        fromMs: first.fromMs,
-        untilMs: first.untilMs,
-        score: first.score,
-        mode: 'insufficient_evidence',
-        basis: 'hint',
-        isDefault: true,
-        certainty: 'possible',
-        nodes: [],
-        evidence: [],
-        consequences: [],
-        cause,
-        confirmWith,
-      },
-    ],
-  });
   const missingInput = 'the input that was not analyzed';
-  if (!sources.logs.some(mayBeLog)) {
-    if (isPartial) return inconclusive('too little of the input was read to say what happened', missingInput);
-    if (sources.signals !== undefined)
-      return inconclusive('spans and metrics show changes, but no cause', 'the logs of the same period');
-    const text = sources.logs.find(({ lines }) => lines > 0);
-    if (text !== undefined) failNotALog(text.name, 'it has almost no timestamps or known messages');
-    return inconclusive('the input is empty, or is not a log', 'the log files of the nodes');
-  }
-  const isBenign = first.mode === 'healthy' || BENIGN.has(first.mode);
-  if (isBenign && (isPartial || sources.unread.some(({ mayHoldLog }) => mayHoldLog)))
-    return inconclusive('a failure cannot be ruled out, because part of the input was not analyzed', missingInput);
-  if (!isPartial) return interpretation;
+  const text = sources.logs.find(({ lines }) => lines > 0);
+  if (text !== undefined && !isPartial && sources.signals === undefined && !sources.logs.some(mayBeLog))
+    failNotALog(text.name, 'it has almost no timestamps or known messages');
+  const isWhole = !isPartial && !sources.unread.some(({ mayHoldLog }) => mayHoldLog);
+  const supported = isWhole ? interpretation : withoutClearance(interpretation);
+  if (!isPartial) return supported;
   // A line that states a cause remains true; a comparison of truncated logs may not.
   const downgrade = (finding: Diagnosis): Diagnosis =>
     finding.certainty === 'computed' ? { ...finding, certainty: 'possible', confirmWith: missingInput } : finding;
-  return { ...interpretation, findings: [first, ...others].map(downgrade) };
+  return { ...supported, findings: supported.findings.map(downgrade) };
+}
+
+/** Removes the findings that say that nothing failed. */
+function withoutClearance<Each extends Interpretation>(interpretation: Each): Each {
+  return {
+    ...interpretation,
+    findings: interpretation.findings.filter(({ mode }) => mode !== 'healthy' && !BENIGN.has(mode)),
+  };
 }

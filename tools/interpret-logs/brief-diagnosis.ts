@@ -1,10 +1,12 @@
-/** Shortens a diagnosis to the brief format, which spends its tokens on quoted lines rather than on the timeline. */
+/** Shortens a report to the brief format, which spends its tokens on the rows rather than on the timeline. */
 
 import type { Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
 import type { Diagnosis } from '../../src/engines/logs/cluster/rank-findings.ts';
 import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { BriefFields, BriefSource } from '../../src/runtime/registry/define-tool.ts';
+import { errorsIn } from './digest-report.ts';
+import { lacksRole } from './roles-report.ts';
 import type { LogReport, LogRequest } from './schema.ts';
 import { around, type TimelineEntry, timelineFields } from './timeline.ts';
 
@@ -16,100 +18,100 @@ export function briefDiagnosis(
   const isShort =
     logs !== undefined && coverage.lines < SHORT_LINES && (coverage.spans ?? coverage.series) === undefined;
   const limits = limitsOf(result);
-  // Without a finding about a known product, the digest has everything, and gets the room.
-  const isMeasured = !isShort && leaders.length === 0 && GENERIC_MODES.has(findings[0]?.mode);
-  const listedLeaders = isShort ? [] : leadersToList(leaders, limits.leaders);
-  const shownFindings = findings
-    .slice(0, isShort || isMeasured ? 2 : limits.findings)
-    .filter(({ certainty }, index) => !isMeasured || index === 0 || certainty !== 'possible')
-    .map((finding, index) =>
-      isMeasured && index === 0
-        ? { mode: finding.mode, certainty: finding.certainty }
-        : briefFinding(finding, index, isShort ? SHORT_EVIDENCE : limits.evidence),
-    );
+  const { digest = [], totals, roles = {}, timeline_svg, page_html } = result;
+  const [first] = findings;
+  // Without a fault or an outage of a known cluster, the rows have everything, and get the room.
+  const isDiagnosed =
+    (first !== undefined && first.certainty !== 'possible') || result.outages?.[0]?.basis === 'failover';
+  const hasTimeline = !isShort && (isDiagnosed || leadersOfChanges(leaders).length > 0);
+  const listedLeaders = hasTimeline ? leadersToList(leaders, limits.leaders) : [];
+  const shown = findings.slice(0, isShort ? 2 : isDiagnosed ? limits.findings : 1);
   const fields = {
     origin: result.origin,
     unresolved: result.unresolved,
-    findings: shownFindings,
-    outages: result.outages?.slice(0, OUTAGES_MAX).map(briefOutage),
-    timeline: isShort || isMeasured ? undefined : timeline,
-    timeline_omits: isShort || isMeasured ? undefined : result.timeline_omits,
+    findings: shown.map((finding, index) =>
+      isDiagnosed || isShort
+        ? briefFinding(finding, index, isShort ? SHORT_EVIDENCE : limits.evidence)
+        : openFinding(finding),
+    ),
+    outages: result.outages?.slice(0, isDiagnosed ? OUTAGES_MAX : 1).map(briefOutage),
+    timeline: hasTimeline ? timeline : undefined,
+    timeline_omits: hasTimeline ? result.timeline_omits : undefined,
     leaders: listedLeaders.length === 0 ? undefined : listedLeaders.map(briefLeader),
     events: include.includes('events') ? events : undefined,
-    coverage: {
-      lines: coverage.lines,
-      recognized: coverage.recognized,
-      spans: coverage.spans,
-      series: coverage.series,
-    },
-    // The roles of a known product's lines need no check.
-    roles: isShort || coverage.recognized > coverage.lines * KNOWN_SHARE_MIN ? undefined : result.roles,
+    coverage: { lines: coverage.lines, spans: coverage.spans, series: coverage.series },
+    roles: !isShort && lacksRole(roles) ? roles : undefined,
     unrecognized: include.includes('unrecognized') ? result.unrecognized : undefined,
     clock_skew: result.clock_skew.length > 0 && !isShort ? result.clock_skew : undefined,
   };
-  const { digest = [], digest_omits: omitted = 0, timeline_svg, page_html } = result;
-  const bytesMax = isMeasured ? BYTES_MAX.measured : BYTES_MAX.diagnosed;
-  const room = bytesMax - textBytes - bytesOf({ ...fields, events: undefined, unrecognized: undefined });
-  const rows = isShort ? meanings(digest) : briefDigest(digest, room);
-  const omits = omitted + quotationsIn(digest) - quotationsIn(rows);
-  return { digest: rows, digest_omits: omits || undefined, ...fields, timeline_svg, page_html };
+  const bytesMax = isShort ? BYTES_MAX.short : isDiagnosed ? BYTES_MAX.diagnosed : BYTES_MAX.measured;
+  const rows = briefDigest(
+    digest,
+    bytesMax - textBytes - bytesOf({ ...fields, totals, events: undefined, unrecognized: undefined }),
+    isShort,
+  );
+  const notShown = totals?.errors === undefined ? undefined : totals.errors - errorsIn(rows);
+  return {
+    totals: totals && { ...totals, errors_not_shown: notShown },
+    digest: rows,
+    ...fields,
+    timeline_svg,
+    page_html,
+  };
 }
 
 /** The size of a brief result, apart from the fields that the caller included and the run's id. */
-const BYTES_MAX = { measured: 2500, diagnosed: 3900 };
+const BYTES_MAX = { short: 2000, measured: 2700, diagnosed: 3900 };
 
 function bytesOf(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value));
 }
 
-function quotationsIn(rows: readonly BriefResult<DigestRow>[]): number {
-  return rows.reduce((sum, { also = [] }) => sum + 1 + also.length, 0);
-}
-
-/** Keeps the most relevant rows that fit, and at least one. The best rows also quote their other messages. */
-function briefDigest(rows: readonly DigestRow[], room: number): BriefResult<DigestRow>[] {
+/** Keeps the most relevant rows that fit, and at least one. The remaining room goes to their other messages. */
+function briefDigest(rows: readonly DigestRow[], room: number, isShort: boolean): BriefResult<DigestRow>[] {
   const kept = new Map<DigestRow, BriefResult<DigestRow>>();
-  const ranked = rows.toSorted((a, b) => a.rank - b.rank).slice(0, ROWS_MAX);
-  const add = (row: DigestRow, also: DigestRow['also'] = []): void => {
-    const { service, nodes, at } = row;
-    // The service or the location may already name the source.
-    const others = nodes.filter((node) => node !== service && !at.includes(node));
-    const entry = {
-      ...row,
-      nodes: others.length === 0 ? undefined : nodes.slice(0, NODES_MAX),
-      rank: undefined,
-      means: undefined,
-      also: also.length === 0 ? undefined : also.map((other) => ({ ...other, means: undefined })),
-    };
-    if (kept.size === 0 || bytesOf([...new Map(kept).set(row, entry).values()]) < room) kept.set(row, entry);
+  const ranked = rows.toSorted((a, b) => a.rank - b.rank).slice(0, isShort ? MEANINGS_MAX : ROWS_MAX);
+  const add = (row: DigestRow, quoted: number): boolean => {
+    const entry = briefRow(row, quoted, isShort);
+    const fits = kept.size === 0 || bytesOf([...new Map(kept).set(row, entry).values()]) < room;
+    if (fits) kept.set(row, entry);
+    return fits;
   };
-  const leading = ranked.slice(0, ROWS_FIRST);
-  for (const row of leading) add(row);
-  for (const count of [1, 2]) for (const row of leading) if (kept.has(row)) add(row, row.also?.slice(0, count));
-  for (const row of ranked.slice(ROWS_FIRST)) add(row);
+  for (const [at, row] of ranked.entries()) if (at >= ROWS_FIRST || !add(row, 1)) add(row, 0);
+  for (const quoted of [1, 2]) for (const row of kept.keys()) add(row, quoted);
   return rows.flatMap((row) => kept.get(row) ?? []);
 }
 
-const ROWS_FIRST = 3;
+/** `quoted` is the number of other messages. The caller has the text of a short log, so a meaning replaces its line. */
+function briefRow(row: DigestRow, quoted: number, isShort: boolean): BriefResult<DigestRow> {
+  const { rank: _, some_nodes: isOnSome, nodes, means, also = [], also_in: services, ...fields } = row;
+  // The service or the location may already name the source.
+  const isNamed = nodes.every((node) => node === row.service || row.at.includes(node));
+  const repeats = also.filter(({ excerpt }) => excerpt === undefined);
+  const others = [...repeats, ...also.filter(({ excerpt }) => excerpt !== undefined).slice(0, quoted)];
+  const isListed = services?.every((name) => others.some(({ service }) => service === name));
+  return {
+    ...fields,
+    ...(isShort && means !== undefined && { means, excerpt: undefined, continuation: undefined }),
+    nodes: isNamed || isOnSome === undefined ? undefined : nodes.slice(0, NODES_MAX),
+    also_in: isListed ? undefined : services,
+    also: others.length === 0 ? undefined : others.map((other) => ({ ...other, last: undefined })),
+  };
+}
+
+const ROWS_FIRST = 2;
 const ROWS_MAX = 8;
 const NODES_MAX = 3;
 
-/** The caller has the text of a short log, so a row gives only its meaning. An unexplained line may state the cause. */
-function meanings(rows: readonly DigestRow[]): BriefResult<DigestRow>[] {
-  const chosen = rows.toSorted((a, b) => a.rank - b.rank).slice(0, MEANINGS_MAX);
-  return rows
-    .filter((row) => chosen.includes(row))
-    .map(({ count, at, excerpt, continuation, means, unexplained }) => ({
-      count,
-      at,
-      ...defined(means === undefined ? { excerpt, continuation, unexplained } : { means, unexplained }),
-    }));
+/** A brief result has the line at this place only once. */
+export function withoutQuotation(rows: LogReport['digest'] = [], place: string): DigestRow[] {
+  return rows.map((row) => (row.at === place ? { ...row, excerpt: '(in the summary)', continuation: undefined } : row));
 }
 
 /** Keeps the entries around the first finding. A list of leaders replaces those about elections. */
 export function briefTimeline(
   entries: readonly TimelineEntry[],
-  first: Diagnosis,
+  first: Pick<Diagnosis, 'fromMs'>,
   situation: Situation,
   report: Pick<LogReport, 'leaders' | 'outages'>,
 ): Pick<LogReport, 'timeline' | 'timeline_omits'> {
@@ -132,8 +134,6 @@ type Leader = LogReport['leaders'][number];
 
 /** The caller can read this much text in its own call, so the answer quotes only the proof and has no timeline. */
 const SHORT_LINES = 100;
-const GENERIC_MODES: ReadonlySet<string | undefined> = new Set(['requests_refused', 'insufficient_evidence']);
-const KNOWN_SHARE_MIN = 0.01;
 /** Without and with outages. */
 const LIMITS = [
   { findings: 3, evidence: 2, leaders: 5, timeline: 4, timelineWithLeaders: 2 },
@@ -150,22 +150,40 @@ const LEADERS_MIN = 3;
 function briefFinding(finding: Finding, index: number, evidenceMax: number): BriefResult<Finding> {
   const { mode, confidence, certainty, root_cause: cause, nodes, setting, against, recovery } = finding;
   const evidence = finding.evidence.map(({ source, line, excerpt }) => ({ source, line, excerpt }));
-  if (index > 0) return { mode, certainty, root_cause: cause, ...defined({ setting }), evidence: evidence.slice(0, 1) };
+  const decider = defined({ would_decide: certainty === 'possible' ? finding.would_decide : undefined });
+  if (index > 0)
+    return { mode, certainty, root_cause: cause, ...decider, ...defined({ setting }), evidence: evidence.slice(0, 1) };
   return {
     mode,
     confidence,
     certainty,
     root_cause: cause,
+    ...decider,
     nodes: nodes.slice(0, 2 * NODES_MAX),
     evidence: withoutRepeats(evidence).slice(0, evidenceMax),
     ...defined({ setting, against, recovery: recovery.length > 0 ? recovery : undefined }),
   };
 }
 
+/** A possible finding leaves its room to the rows. */
+function openFinding({ mode, certainty, root_cause, would_decide, evidence, against }: Finding): BriefResult<Finding> {
+  return {
+    mode,
+    certainty,
+    root_cause,
+    would_decide,
+    against,
+    evidence: evidence.slice(0, 1).map(({ source, line }) => ({ source, line })),
+  };
+}
+
 /** The summary quotes the decisive line of the worst outage. */
 function briefOutage(outage: Outage, index: number): BriefResult<Outage> {
-  const { start_s, length_s, trigger, node, lost_writes } = outage;
-  return index === 0 ? { ...outage, evidence: undefined } : defined({ start_s, length_s, trigger, node, lost_writes });
+  const { started_at, length_s, min_length_s, trigger, node, lost_writes, requests } = outage;
+  if (requests !== undefined)
+    return defined({ started_at, ...(length_s === undefined ? { min_length_s } : { length_s }) });
+  if (index > 0) return defined({ started_at, length_s, trigger, node, lost_writes });
+  return { ...outage, start_s: undefined, basis: undefined, evidence: undefined };
 }
 
 /** Drops the lines that differ from an earlier one only in times, numbers and ids. */
@@ -180,10 +198,12 @@ function templateOf(excerpt = ''): string {
 
 /** Keeps the systems and groups whose leader changed. The summary covers the others. */
 function leadersToList(leaders: readonly Leader[], limit: number): readonly Leader[] {
-  const changes = leaders.filter(({ of, leader }) =>
-    leaders.some((other) => other.of === of && other.leader !== leader),
-  );
+  const changes = leadersOfChanges(leaders);
   return changes.length < LEADERS_MIN ? [] : changes.slice(-limit);
+}
+
+function leadersOfChanges(leaders: readonly Leader[]): readonly Leader[] {
+  return leaders.filter(({ of, leader }) => leaders.some((other) => other.of === of && other.leader !== leader));
 }
 
 /** Omits `until`, which is about the same as the next entry's `from`. */

@@ -1,5 +1,7 @@
 /** Reports a measured change as a row of the digest. */
-import type { Change, Separator } from '../../src/engines/logs/measure/change.ts';
+
+import type { Change } from '../../src/engines/logs/measure/change.ts';
+import { LIFETIME_TRENDS } from '../../src/engines/logs/measure/change.ts';
 import type { Share } from '../../src/engines/logs/measure/compare.ts';
 import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -7,10 +9,11 @@ import { formatThousands } from '../../src/kernel/format-time.ts';
 import type { Quotes } from './excerpts.ts';
 import { shorten } from './query/line-text.ts';
 import type { LogReport } from './schema.ts';
+import { separatorOf } from './separating-field.ts';
 
 type Row = NonNullable<LogReport['digest']>[number];
 
-const MESSAGE_LENGTH_MAX = 160;
+const MESSAGE_LENGTH_MAX = 140;
 const NAME_LENGTH_MAX = 80;
 export const OTHER_SERVICES_MAX = 3;
 
@@ -19,8 +22,9 @@ export function linesOfChange({ line, after, firstError }: Change): readonly Cit
 }
 
 export function changeFields(change: Change, quotes: Quotes): Omit<Row, 'rank' | 'nodes'> {
-  const { trend, service, count, of, baseline, line, after, only, firstError, others = [], version } = change;
-  const isLifetime = trend === 'started' || trend === 'ended' || trend === 'silent';
+  const { trend, service, count, of, baseline, line, after, firstError, version } = change;
+  const isLifetime = LIFETIME_TRENDS.has(trend);
+  const only = separatorOf(change, quotes);
   const hasDurations =
     trend === 'slow' || trend === 'slow_hop' || (change.medianMs ?? 0) > 10 * (change.usualMs ?? Number.NaN);
   return {
@@ -31,12 +35,10 @@ export function changeFields(change: Change, quotes: Quotes): Omit<Row, 'rank' |
       baseline: isLifetime || baseline.of === 0 ? undefined : { ...baseline },
       median_ms: hasDurations ? roundMs(change.medianMs) : undefined,
       usual_ms: hasDurations ? roundMs(change.usualMs) : undefined,
-      only: only && describeSeparator(only),
+      only:
+        only &&
+        `${nameIn(only.field)} ${nameIn(only.value)}: ${formatShare(only.counted)}, and ${formatShare(only.others)} others`,
       version: version && nameIn(version),
-      also_in:
-        others.length === 0
-          ? undefined
-          : others.slice(0, OTHER_SERVICES_MAX).map((other) => `${nameIn(other.service)}: ${formatShare(other)}`),
     }),
     at: quotes.placeOf(line),
     excerpt: quotes.messageOf(line, MESSAGE_LENGTH_MAX),
@@ -46,10 +48,6 @@ export function changeFields(change: Change, quotes: Quotes): Omit<Row, 'rank' |
       first_error: firstError && { count: firstError.count, at: quotes.placeOf(firstError.line) },
     }),
   };
-}
-
-function describeSeparator({ field, value, counted, others }: Separator): string {
-  return `${field} ${nameIn(value)}: ${formatShare(counted)}, and ${formatShare(others)} others`;
 }
 
 export function formatShare({ count, of }: Share): string {

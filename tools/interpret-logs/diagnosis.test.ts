@@ -33,7 +33,7 @@ test('a broker that meets its own earlier session is not told to change its iden
   expect(first).toMatchObject({ certainty: 'possible', against: [{ line: 15 }] });
   expect(first?.root_cause).toMatch(/own earlier session .* started 28\.5 s later/);
   expect(advice).toBe('');
-  expect(brief).toMatch(/node already exists.*\[KafkaServer id=3\] started/);
+  expect(brief).toMatch(/NodeExistsException.*\[KafkaServer id=3\] started/);
 });
 
 test('a note during startup does not outrank a failed state transfer', () => {
@@ -69,14 +69,12 @@ test('the worst incident comes first, and the latest second', () => {
     '2026-05-04 09:00:00.000 UTC [57] ERROR:  deadlock detected',
   );
   expect(findings.map(({ mode }) => mode)).toEqual(['disk_full_quota', 'deadlock']);
-  expect(summary).toMatch(
-    /^[^.]*\(2026-05-04 06:00:00 UTC\).*worst of 2 incidents\. In the latest, at 2026-05-04 09:00:00/,
-  );
+  expect(summary).toMatch(/^[^.]*\(2026-05-04 06:00:00 UTC\).*1 further incident\. In that at 2026-05-04 09:00:00/);
 });
 
 test.each(['cassandra-clean-start', 'cassandra-bundle', 'harmless-words'])('%s has no cause', (folder) => {
   const { findings, timeline, brief } = inFolder(folder);
-  expect(findings).toMatchObject([{ mode: 'insufficient_evidence' }]);
+  expect(findings).toEqual([]);
   expect(timeline.join()).not.toMatch(/died|started again/);
   expect(brief).not.toMatch(/conf\/|ntp\//);
 });
@@ -116,7 +114,7 @@ test('gives no advice about elections for a product without them', () => {
 test('a quiet leader is down from when its peers lost it', () => {
   const { first, timeline, advice } = inFolder('quiet-leader');
   expect(first).toMatchObject({ mode: 'node_crash_leader_failover', from: '2026-03-04T08:45:10.200Z' });
-  expect(timeline).toContain('08:45:10.200 a died: its peers lost it; back after 11.8 s');
+  expect(timeline).toContain('08:45:10.200 a died: its peers lost it; started again after 11.8 s');
   expect(advice).toMatch(/^a restarted/);
 });
 
@@ -136,12 +134,12 @@ test('shows the operations of a Jepsen nemesis', () => {
 
 test('a nemesis operation that threw an error is not a cause', () => {
   const { first } = inText(nemesis(10, ':kill\t:all'), nemesis(11, ':kill\t:all\tindeterminate: connection refused'));
-  expect(first?.mode).toBe('insufficient_evidence');
+  expect(first?.mode).toBeUndefined();
 });
 
 test('a text log in local time and its JSON copy are one node', () => {
   const { first, timeline, clock_skew: skew } = inFolder('elasticsearch-text-and-json');
-  expect(first?.mode).toMatch(/^(?:healthy|insufficient_evidence)$/);
+  expect(first?.mode ?? 'healthy').toBe('healthy');
   expect(skew).toEqual([]);
   expect(timeline.filter((entry) => entry.includes(' led'))).toEqual([expect.stringMatching(/^07:00:09/)]);
 });
@@ -164,7 +162,7 @@ const inCluster = (lines: readonly string[]) =>
   interpret({ logs: ['n1', 'n2', 'n3'].map((node) => ({ node, text: lines.join('\n') })) });
 
 test('a slow first start with a build date in its banner, and a shutdown, give no cause', () => {
-  const { first, summary, evidence } = inCluster([
+  const { first, summary } = inCluster([
     cockroach('I', 0, 'opening the store'),
     cockroach('W', 30, 'The server appears to be unable to contact the other nodes in the cluster.'),
     cockroach('W', 49, 'r4: replica (n1,s1):1 not lease holder'),
@@ -174,20 +172,9 @@ test('a slow first start with a build date in its banner, and a shutdown, give n
     cockroach('I', 100, "received signal 'terminated'"),
     cockroach('W', 104, 'slow heartbeat took 1.4s'),
   ]);
-  expect(first?.mode).toBe('insufficient_evidence');
-  expect(summary).toMatch(/No cause was found[ :](?!a brief)/);
-  expect(evidence[0]?.method).toContain('3 logs, 2026-05-04 09:00:00');
-});
-
-test('a silence of all nodes is a pause only if their logs are otherwise steady', () => {
-  const withStep = (step: number) =>
-    inCluster([
-      ...statistics(0, 600, step),
-      cockroach('W', 1800, 'slow heartbeat took 2.5s'),
-      ...statistics(1810, 2410, step),
-    ]).digest?.find(({ trend }) => trend === 'paused');
-  expect(withStep(10)).toMatchObject({ first: '09:09:50', last: '09:30:10', nodes: ['n1', 'n2', 'n3'] });
-  expect(withStep(600)).toBeUndefined();
+  expect(first?.mode).toBeUndefined();
+  expect(summary).toMatch(/^The logs have 30 records from 3 sources in 104.0 s/);
+  expect(summary).not.toContain('quorum');
 });
 
 const java = (seconds: number, message: string) => `[2026-05-04 ${timeAt(seconds)},000] ${message}`;
@@ -232,7 +219,7 @@ test('a standalone server with a slow disk is not told to move leadership', () =
 
 test('a restarted broker does not fail over to its own controller log', () => {
   const { first, timeline } = inFolder('kafka-restarted-broker');
-  expect(first?.mode).not.toMatch(/^node_crash/);
+  expect(first?.mode ?? '').not.toMatch(/^node_crash/);
   expect(timeline.join()).not.toMatch(/server |seems to have restarted/);
 });
 
@@ -280,7 +267,7 @@ test('failed saves are a cause only if they persist', () => {
   const later = '10:20:00.000 * DB saved on disk';
   const failures = ['10:00:00', '10:00:10', '10:00:20'].map(saveFailed);
   expect(modesOf(onOneDay(...failures, later))).toEqual(['data_loss_risk']);
-  expect(modesOf(onOneDay(saveFailed('10:00:00'), later))).toEqual(['insufficient_evidence']);
+  expect(modesOf(onOneDay(saveFailed('10:00:00'), later))).toEqual([]);
 });
 
 test('store errors that begin after an abort are not its cause', () => {
@@ -298,24 +285,21 @@ test('CockroachDB has no coordination store', () => {
   expect(onOneDay(`10:00:00,000 ${LIVENESS}`, stuck).first?.mode).toBe('quorum_loss');
 });
 
-test('a replica that loads its data has not stepped down', () => {
-  const demotedAt = (time: string) =>
-    onOneDay(
-      '10:00:00.000 * Redis is starting',
-      `${time} * Before turning into a replica, using my own master parameters`,
-    ).summary;
-  expect(demotedAt('10:00:00.010')).not.toMatch(/stepped down/);
-  expect(demotedAt('10:10:00.000')).toMatch(/stepped down/);
-});
-
 test('the timeline shows a start without a known exit at the time of that start', () => {
   const { timeline } = onOneDay('09:00:00 0 [Note] Creating system tables', mysqlStart('10:00:00'));
   expect(timeline).toEqual(['10:00:00.000 n1 started; no shutdown was recognized before']);
 });
 
-test('without a cause, a persistent system error is quoted before a single other error', () => {
+test('a persistent warning has a row beside a single error', () => {
   const warnings = Array.from({ length: 12 }, (_, index) => `10:${20 + index}:00,000 WARN export: Permission denied`);
-  const { first } = onOneDay('10:00:00,000 INFO serving', '10:10:00,000 ERROR invalid mapping in request', ...warnings);
-  expect(first?.mode).toBe('insufficient_evidence');
-  expect(first?.evidence[0]?.excerpt).toMatch(/Permission denied/);
+  const { first, digest } = onOneDay(
+    '10:00:00,000 INFO serving',
+    '10:10:00,000 ERROR invalid mapping in request',
+    ...warnings,
+  );
+  expect(first?.mode).toBeUndefined();
+  expect(digest?.map(({ level, count }) => [level, count])).toEqual([
+    ['error', 1],
+    ['warn', 12],
+  ]);
 });

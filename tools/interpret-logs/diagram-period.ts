@@ -12,7 +12,10 @@ import { onsetOf } from './findings-report.ts';
 const EMPTY_MS = 60_000;
 
 /** The events outside the selected period were not analyzed, so a picture of that time would show a quiet cluster. */
-export function analyzedPeriod(first: Diagnosis, { situation, signals, outages: [worst] }: Interpretation): Period {
+export function analyzedPeriod(
+  first: Diagnosis | undefined,
+  { incident: situation, signals, outages: [worst] }: Interpretation,
+): Period {
   const { period = signals?.period, logs } = situation;
   const ends = [situation, signals?.signals].flatMap((each) =>
     each?.fromMs === undefined ? [] : [each.fromMs, each.untilMs ?? each.fromMs],
@@ -26,7 +29,11 @@ export function analyzedPeriod(first: Diagnosis, { situation, signals, outages: 
     const startMs = Number.isFinite(period.fromMs) ? period.fromMs : period.untilMs - EMPTY_MS;
     return { fromMs: startMs, untilMs: Math.min(period.untilMs, startMs + EMPTY_MS) };
   }
-  const limited = limitToPeriod(period, { fromMs, untilMs }, worst === undefined ? onsetOf(first) : startOf(worst));
+  const limited = limitToPeriod(
+    period,
+    { fromMs, untilMs },
+    worst === undefined ? (first ? onsetOf(first) : fromMs) : startOf(worst),
+  );
   return limited.fromMs < limited.untilMs ? limited : { fromMs: limited.fromMs - 500, untilMs: limited.fromMs + 500 };
 }
 

@@ -1,254 +1,276 @@
-/** Reports the digest, and the trouble that lasts to the end of the logs. */
+/** Words the rows of the digest, and counts the errors that they do not show. */
 
-import { formatNodes } from '../../src/engines/logs/cluster/detectors/wording.ts';
-import { describeAbsence } from '../../src/engines/logs/cluster/outages/outage-finding.ts';
-import type { RankedBurst } from '../../src/engines/logs/cluster/rank-bursts.ts';
-import type { Denominators } from '../../src/engines/logs/measure/denominators.ts';
-import { type CitedLine, EVENT_TYPES, isFatal } from '../../src/engines/logs/model/event.ts';
-import { EDGE_MS } from '../../src/engines/logs/model/thresholds.ts';
-import {
-  type DigestRow,
-  isMessageRow,
-  isNoteworthy,
-  isNovel,
-  type MessageRow,
-  NOVEL_MESSAGES_MAX,
-  subjectOf,
-} from '../../src/engines/logs/report/digest.ts';
+import type { Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
+import type { ErrorGroup, LoggedChange } from '../../src/engines/logs/measure/errors.ts';
+import type { SortedLines } from '../../src/engines/logs/measure/sorted-lines.ts';
+import { courseOf, sampleOf } from '../../src/engines/logs/measure/sorted-lines.ts';
+import type { CitedLine } from '../../src/engines/logs/model/event.ts';
+import { EVENT_TYPES } from '../../src/engines/logs/model/event.ts';
+import type { Span } from '../../src/engines/logs/model/time-index.ts';
+import { hullOf } from '../../src/engines/logs/model/time-index.ts';
+import type { DigestRow, ErrorRow } from '../../src/engines/logs/report/digest.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
+import type { RequestTotal } from '../../src/engines/logs/report/request-totals.ts';
+import type { Message } from '../../src/engines/logs/table/message-groups.ts';
+import { mergeOrigins } from '../../src/engines/logs/table/source-log.ts';
 import type { LogSpan } from '../../src/engines/logs/table/timeline/incident.ts';
 import { UNDATED_MS } from '../../src/engines/logs/table/timeline/log-times.ts';
+import { present } from '../../src/kernel/answer.ts';
+import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { changeFields, linesOfChange, nameIn, OTHER_SERVICES_MAX } from './change-report.ts';
+import { changeFields, formatShare, linesOfChange, nameIn, OTHER_SERVICES_MAX } from './change-report.ts';
+import { compactMessage } from './compact-message.ts';
 import { describeDominantValue } from './dominant-value.ts';
 import type { Quotes } from './excerpts.ts';
-import { type JoinedRows, servicesOf } from './peers.ts';
+import type { JoinedRow } from './peers.ts';
 import { shorten } from './query/line-text.ts';
 import type { LogReport } from './schema.ts';
-import { type SignalRow, signalRows } from './signal-report.ts';
+import type { SignalRow } from './signal-report.ts';
+import { signalRows } from './signal-report.ts';
 import { formatEntryTime } from './times.ts';
 
-const OTHERS_MAX = 2;
-/** Some of these lines turn out to continue the first line of their row. */
-const OTHERS_READ = 6;
-const FLOOD_LINES_MIN = 20;
-const FLOODS_MAX = 5;
-const SAMPLE_LINES = 50;
-const MESSAGE_LENGTH_MAX = 220;
-const OTHER_LENGTH_MAX = 130;
-const UNRESOLVED_MAX = 3;
+type Row = NonNullable<LogReport['digest']>[number];
+type Entry = Span & { readonly fields: Omit<Row, 'rank' | 'first' | 'last'> };
 
-function meaningOf(burst: RankedBurst, interpretation: Interpretation): Pick<Row, 'means' | 'unexplained'> {
-  const [type] = [...burst.message.types].filter((each) => each !== 'identity');
-  return defined({
-    means: type === undefined ? undefined : (explainedMeaning(burst, interpretation) ?? EVENT_TYPES[type]),
-    // Only the lines of a known product have explanations.
-    unexplained:
-      (interpretation.situation.events.length > 0 && interpretation.cluster.unexplained.includes(burst)) || undefined,
-  });
-}
-
-/** The description of the event type could contradict a finding that an explanation restated, or overstate a lag. */
-function explainedMeaning(
-  { source, line, message }: RankedBurst,
-  { situation, findings }: Interpretation,
-): string | undefined {
-  const { explanation, kind = '' } =
-    situation.events.find((event) => event.line === line && event.source === source)?.details ?? {};
-  const contradicts = explanation?.replaces !== undefined && findings.some(({ mode }) => mode === explanation.mode);
-  if (contradicts) return `the node ${explanation.cause}`;
-  const isLag = message.types.has('replication_error') && ['replication_lag', 'catchup_stalled'].includes(kind);
-  return isLag ? 'a replica is lagging' : undefined;
-}
-
-const UNRECOGNIZED_MAX = { errors: 3, all: 500 };
-
-/** Returns one line per unrecognized message: those that look like errors first, and the rarest among them. */
-export function unrecognizedLines({ situation }: Interpretation, which: 'errors' | 'all'): readonly RankedBurst[] {
-  const isError = ({ message }: RankedBurst): number => Number(message.level > 1);
-  const unknown = situation.bursts.filter(({ message, trend }) => message.types.size === 0 && trend !== 'paused');
-  return [...new Map(unknown.toReversed().map((burst) => [burst.message.text, burst])).values()]
-    .filter((burst) => which === 'all' || isError(burst) === 1)
-    .sort(
-      (a, b) => isError(b) - isError(a) || a.message.count - b.message.count || a.source - b.source || a.line - b.line,
-    )
-    .slice(0, UNRECOGNIZED_MAX[which]);
-}
+const OTHERS_MAX = 4;
+const FLOOD = { linesMin: 20, rowsMax: 5, samples: 50 };
+const MESSAGE_LENGTH_MAX = 200;
+const SHORT_LENGTH_MAX = 120;
+const COURSE = { parts: 8, countMin: 5 };
+const PERIODS_MAX = 4;
+const CHANGES_MAX = 8;
 
 /** Returns the lines that the rows quote, and those that they sample. */
 export function linesOfDigest(rows: readonly DigestRow[]): { quoted: CitedLine[]; sampled: CitedLine[] } {
-  return {
-    quoted: rows.flatMap((row) => (isMessageRow(row) ? [row.head, ...companionsOf(row)] : linesOfChange(row))),
-    sampled: floodsOf(rows).flatMap((burst) => burst.sample(SAMPLE_LINES)),
-  };
+  const quoted = rows.flatMap((row) => {
+    if (row.kind === 'state') return [row.history.worst.line];
+    if (row.kind === 'change') return linesOfChange(row.change);
+    if (row.kind === 'requests') return [row.total.worst, ...row.total.periods].flatMap(linesOfChange);
+    return [row.head, ...quotedOthersOf(row)].map(({ line }) => line);
+  });
+  const ofRequests = rows.flatMap((row) => (row.kind === 'requests' ? (row.total.worst.samples ?? []).flat() : []));
+  return { quoted, sampled: [...ofRequests, ...floodsOf(rows).flatMap((group) => sampleOf(group, FLOOD.samples))] };
 }
 
-function floodsOf(rows: readonly DigestRow[]): readonly RankedBurst[] {
-  const isFlood = ({ count, trend, maintenance }: RankedBurst): boolean =>
-    count >= FLOOD_LINES_MIN && trend !== 'paused' && maintenance === undefined;
+function floodsOf(rows: readonly DigestRow[]): readonly ErrorGroup[] {
   return rows
-    .filter(isMessageRow)
-    .map(({ head }) => head)
-    .filter(isFlood)
-    .slice(0, FLOODS_MAX);
+    .flatMap((row) => (row.kind === 'error' && row.head.count >= FLOOD.linesMin ? [row.head] : []))
+    .slice(0, FLOOD.rowsMax);
 }
 
-/** The first message of a row often names the action that caused the others, unless many routine messages begin too. */
-function companionsOf({ head, others }: MessageRow): readonly RankedBurst[] {
-  if (head.trend === 'paused' || head.maintenance !== undefined) return [];
-  const [trouble, ...rest] = others.filter((other) => isNoteworthy(other) || other.message.types.size > 0);
-  const novel = others.filter((other) => (isNovel(other) || other.isSignificant) && other.fromMs <= head.fromMs);
-  const earliest = novel.length > NOVEL_MESSAGES_MAX ? undefined : novel.toSorted((a, b) => a.fromMs - b.fromMs)[0];
-  return [...new Set([trouble, earliest, ...rest])].filter((each) => each !== undefined).slice(0, OTHERS_READ);
-}
-
-type Row = NonNullable<LogReport['digest']>[number];
-
-interface Described {
-  readonly interpretation: Interpretation;
-  readonly quotes: Quotes;
-  readonly denominators: ReadonlyMap<unknown, Denominators>;
-  readonly peers: JoinedRows['peers'];
+/** Each further service comes before the further messages of one. */
+function quotedOthersOf({ kind, head, others }: ErrorRow): readonly ErrorGroup[] {
+  const firsts = [...Map.groupBy(others, ({ service }) => service).values()].flatMap((own) => own.slice(0, 1));
+  const ofOthers = firsts.filter(({ service }) => service !== head.service);
+  return kind === 'startup' ? [] : [...new Set([...ofOthers, ...others])].slice(0, OTHERS_MAX);
 }
 
 /** Returns the rows in chronological order. */
 export function digestFields(
-  ofLogs: readonly DigestRow[],
+  ofLogs: readonly JoinedRow[],
   rowsMax: number,
-  described: Described,
-): Pick<LogReport, 'digest' | 'digest_omits'> {
-  const { situation } = described.interpretation;
-  const { signals } = described.interpretation;
-  const ofSignals = signals === undefined ? [] : signalRows(signals);
-  const ranked = mergeRows(ofLogs, ofSignals).slice(0, rowsMax);
-  const rows = ofLogs.filter((row) => ranked.includes(row));
-  const floods = floodsOf(rows);
-  const entries = ranked.map((row, index): { readonly fromMs: number; readonly entry: Row } => {
-    if ('fields' in row) {
-      const { trend, ...fields } = row.fields;
-      const times = { ...timesOf(row, signals?.signals ?? situation), ...(row.isOngoing && { ongoing: true }) };
-      return { fromMs: row.fromMs, entry: { rank: index + 1, trend, ...times, ...fields } };
-    }
-    const subject = subjectOf(row);
-    const maintenance = isMessageRow(row) ? row.head.maintenance : undefined;
-    const all = isMessageRow(row) && maintenance !== undefined ? [row.head, ...row.others] : [subject];
-    const fromMs = maintenance === undefined ? subject.fromMs : maintenance.fromMs + EDGE_MS;
-    const untilMs = all.reduce((last, each) => Math.max(last, each.untilMs), subject.untilMs);
-    const nodes = [...new Set(maintenance?.stopped.length ? maintenance.stopped : subject.nodes)];
-    const { trend, ...fields } = isMessageRow(row)
-      ? messageFields(row, floods.includes(row.head), described)
-      : changeFields(row, described.quotes);
-    const entry = {
-      rank: index + 1,
-      trend,
-      ...timesOf({ fromMs, untilMs }, situation),
-      ...defined({ ongoing: (subject.isOngoing && maintenance === undefined) || undefined }),
-      nodes: nodes.map((node) => situation.names.names[node] ?? ''),
-      ...fields,
+  analysis: Interpretation,
+  quotes: Quotes,
+): Pick<LogReport, 'digest' | 'digest_omits' | 'totals'> {
+  const { incident, signals, measurements } = analysis;
+  const all = mergeRows(ofLogs, signals === undefined ? [] : signalRows(signals));
+  const floods = floodsOf(analysis.digest.rows);
+  const entries = all.slice(0, rowsMax).map((row, index) => {
+    const isSignal = 'fields' in row;
+    const { fields, ...span } = isSignal ? row : entryOf(row, floods, analysis, quotes);
+    const { trend, service, ...rest } = fields;
+    const times = {
+      ...timesOf(span, (isSignal && signals?.signals) || incident),
+      ...(isSignal && row.isOngoing && { ongoing: true }),
     };
-    return { fromMs, entry };
+    return { fromMs: span.fromMs, row: { rank: index + 1, trend, ...defined({ service }), ...times, ...rest } };
   });
-  const omitted = new Set(situation.bursts.filter(isNoteworthy).map(({ message }) => message));
-  for (const row of rows.filter(isMessageRow))
-    for (const { message } of [row.head, ...quotedCompanionsOf(row, described.quotes)]) omitted.delete(message);
-  return {
-    digest: entries.sort((a, b) => a.fromMs - b.fromMs).map(({ entry }) => entry),
-    ...defined({ digest_omits: omitted.size + ofSignals.filter((row) => !ranked.includes(row)).length || undefined }),
-  };
+  const digest = entries.sort((a, b) => a.fromMs - b.fromMs).map(({ row }) => row);
+  const { records, errors, warnings } = measurements;
+  const hasLevels = errors + warnings > 0 || mergeOrigins(incident.logs).has('level');
+  const totals = { records, ...(hasLevels && { errors, warnings, errors_not_shown: errors - errorsIn(digest) }) };
+  return { digest, ...defined({ digest_omits: all.length - digest.length || undefined }), totals };
+}
+
+export function errorsIn(rows: readonly BriefResult<Row>[]): number {
+  return rows
+    .flatMap((row) => [row, ...(row.also ?? []).map((other) => ({ level: row.level, ...other }))])
+    .reduce((sum, { level, count = 0 }) => sum + (level === 'error' ? count : 0), 0);
 }
 
 /** The scores of logs, spans and metrics are not comparable, so their rows alternate after those of the summary. */
-function mergeRows(ofLogs: readonly DigestRow[], ofSignals: readonly SignalRow[]): readonly (DigestRow | SignalRow)[] {
+function mergeRows(ofLogs: readonly JoinedRow[], ofSignals: readonly SignalRow[]): readonly (JoinedRow | SignalRow)[] {
   const rest = ofSignals.filter(({ isLeading }) => !isLeading);
   const pairs = Array.from({ length: Math.max(ofLogs.length, rest.length) }, (_, at) => [ofLogs[at], rest[at]]);
   return [...ofSignals.filter(({ isLeading }) => isLeading), ...pairs.flat().filter((row) => row !== undefined)];
 }
 
-function quotedCompanionsOf(row: MessageRow, quotes: Quotes): readonly RankedBurst[] {
-  return companionsOf(row)
-    .filter((other) => !quotes.continues(row.head, other))
-    .slice(0, OTHERS_MAX);
-}
-
-function timesOf(
-  { fromMs, untilMs }: Pick<RankedBurst, 'fromMs' | 'untilMs'>,
-  situation: LogSpan,
-): Pick<Row, 'first' | 'last'> {
+function timesOf({ fromMs, untilMs }: Span, logs: LogSpan): Pick<Row, 'first' | 'last'> {
   const [first, last] = [fromMs, untilMs].map((ms) =>
-    ms === UNDATED_MS ? undefined : formatEntryTime(ms, situation).slice(0, -4),
+    ms === UNDATED_MS ? undefined : formatEntryTime(ms, logs).slice(0, -4),
   );
   return defined({ first, last: last === first ? undefined : last });
 }
 
-function messageFields(
-  row: MessageRow,
-  isFlood: boolean,
-  { interpretation, quotes, denominators, peers }: Described,
-): Omit<Row, 'rank' | 'nodes'> {
+function courseFields(lines: Omit<SortedLines, 'lineAt'> & Span): Pick<Row, 'course'> {
+  const hasCourse = lines.count >= COURSE.countMin && lines.untilMs - lines.fromMs >= 1000 * COURSE.parts;
+  // The sorted times of a long log are rounded.
+  const span = { fromMs: lines.timeAt(0), untilMs: lines.timeAt(lines.count - 1) };
+  return hasCourse ? { course: courseOf(lines, span, COURSE.parts) } : {};
+}
+
+function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interpretation, quotes: Quotes): Entry {
+  const { incident } = analysis;
+  const namesOf = (nodes: readonly number[]): string[] =>
+    [...new Set(nodes)].map((node) => incident.names.names[node] ?? '');
+  const nodeFields = (nodes: readonly number[]) => ({
+    nodes: namesOf(nodes),
+    ...(new Set(nodes).size < incident.writers.length && { some_nodes: true }),
+  });
+  const located = (line: CitedLine) => defined({ at: quotes.placeOf(line), log_time: quotes.writtenTimeOf(line) });
+  if (row.kind === 'change') {
+    const { fromMs, untilMs, nodes, isOngoing } = row.change;
+    return {
+      fromMs,
+      untilMs,
+      fields: { ...(isOngoing && { ongoing: true }), ...changeFields(row.change, quotes), ...nodeFields(nodes) },
+    };
+  }
+  if (row.kind === 'requests') {
+    const { fromMs, untilMs, worst } = row.total;
+    const { baseline: _, ...ofWorst } = changeFields(worst, quotes);
+    return {
+      fromMs,
+      untilMs,
+      fields: { ...ofWorst, ...totalFields(row.total, incident), ...located(worst.line), nodes: namesOf(worst.nodes) },
+    };
+  }
+  if (row.kind === 'state') {
+    const { fromMs, untilMs, trend, service, subject, changes, worst } = row.history;
+    const fields = {
+      trend,
+      service: nameIn(service),
+      count: changes.length,
+      ...defined({
+        subject: nameIn(subject) || undefined,
+        changes: changes.length > 1 ? listChanges(changes, incident) : undefined,
+      }),
+      ...nodeFields(changes.map(({ line }) => line.node)),
+      ...located(worst.line),
+      excerpt: compactMessage(quotes.messageOf(worst.line), SHORT_LENGTH_MAX),
+      ...defined({ means: meaningOf(worst.line, analysis.situation) }),
+    };
+    return { fromMs, untilMs, fields };
+  }
   const { head, others } = row;
-  const { maintenance, trend } = head;
-  const isQuiet = trend === 'paused' || maintenance !== undefined;
-  const also = quotedCompanionsOf(row, quotes);
-  const dominant = isFlood ? describeDominantValue(head.sample(SAMPLE_LINES).map(quotes.textOf)) : undefined;
-  const { services: [service] = [], of, baseline } = denominators.get(head) ?? {};
-  const errors = peers.get(head);
-  const callers =
-    errors === undefined
-      ? []
-      : servicesOf(errors, interpretation.measurements.table).filter((name) => name !== service);
-  const first = interpretation.measurements.firstErrors.shares.get(head.message);
+  const common = { service: nameIn(head.service), ...defined({ level: levelOf(head) }) };
+  if (row.kind === 'startup') {
+    const all = [head, ...others];
+    const count = all.reduce((sum, each) => sum + each.count, 0);
+    const nodes = nodeFields(all.flatMap((each) => each.nodes));
+    return {
+      ...hullOf(all),
+      fields: {
+        trend: 'startup',
+        ...common,
+        count,
+        ...nodes,
+        ...located(head.line),
+        excerpt: `${others.length === 0 ? '' : `(one of ${all.length} messages) `}${quotes.withCauseOf(head.line, SHORT_LENGTH_MAX)}`,
+      },
+    };
+  }
+  const dominant = floods.includes(head)
+    ? describeDominantValue(sampleOf(head, FLOOD.samples).map(quotes.textOf))
+    : undefined;
+  const fields = {
+    trend: head.trend,
+    ...common,
+    ...(head.isOngoing && { ongoing: true }),
+    count: head.count,
+    ...courseFields(head),
+    nodes: namesOf(head.nodes),
+    ...(head.isOnSomeNodes && { some_nodes: true }),
+    ...located(head.line),
+    ...quotes.briefOf(head.line, MESSAGE_LENGTH_MAX),
+    ...defined({ peer: row.peer, dominant: dominant && shorten(dominant, MESSAGE_LENGTH_MAX) }),
+    ...errorFields(row, analysis, quotes),
+  };
+  return { fromMs: head.fromMs, untilMs: head.untilMs, fields };
+}
+
+function levelOf({ level }: ErrorGroup): Row['level'] {
+  return level === 'error' || level === 'warn' ? level : undefined;
+}
+
+function totalFields(total: RequestTotal, logs: LogSpan): Partial<Row> {
+  const { count, of, periods, others } = total;
+  const worst = periods.toSorted((a, b) => b.score - a.score).slice(0, PERIODS_MAX);
+  const listed = periods
+    .filter((each) => worst.includes(each))
+    .map((each) => ({ ...timesOf(each, logs), count: each.count, of: each.of }));
+  const services = others
+    .slice(0, OTHER_SERVICES_MAX)
+    .map((other) => `${nameIn(other.service)}: ${formatShare(other)}`);
   return {
-    trend: maintenance === undefined ? trend : maintenance.stopped.length > 0 ? 'restart' : 'transfer',
-    ...defined({ service: service && nameIn(service) }),
-    count: (maintenance === undefined ? [head] : [head, ...others]).reduce((sum, { count }) => sum + count, 0),
-    ...defined({
-      of: isQuiet ? undefined : of,
-      baseline: isQuiet || baseline === undefined || baseline.of === 0 ? undefined : { ...baseline },
-      first_in_traces: first && { ...first },
-      peer: errors?.peer,
-      also_in: callers.length === 0 ? undefined : callers.slice(0, OTHER_SERVICES_MAX).map(nameIn),
-    }),
-    at: quotes.placeOf(head),
-    ...(isQuiet ? { excerpt: quotes.messageOf(head, OTHER_LENGTH_MAX) } : quotes.briefOf(head, MESSAGE_LENGTH_MAX)),
-    ...(maintenance === undefined && meaningOf(head, interpretation)),
-    ...defined({
-      dominant: dominant && shorten(dominant, MESSAGE_LENGTH_MAX),
-      also:
-        also.length === 0
-          ? undefined
-          : also.map((other) => ({
-              count: other.count,
-              ...defined({ last: timesOf(other, interpretation.situation).last }),
-              excerpt: quotes.withCauseOf(other, OTHER_LENGTH_MAX),
-              ...meaningOf(other, interpretation),
-            })),
-    }),
+    ...(periods.at(-1)?.isOngoing && { ongoing: true }),
+    count,
+    of,
+    ...courseFields(total),
+    ...(listed.length > 0 && { periods: listed }),
+    ...(services.length > 0 && { also_in: services }),
   };
 }
 
-/** Returns one clause for each member that is still missing, and for each alarming message that still repeats. */
-export function describeUnresolved({ situation, digest }: Interpretation, quotes: Quotes): readonly string[] {
-  const { events, faults, names, writers, period, untilMs = 0 } = situation;
-  if (period !== undefined && period.untilMs < untilMs) return [];
-  const missing = faults.filter((fault) => fault.node < writers.length && fault.untilMs === Number.POSITIVE_INFINITY);
-  const lifecycle = events.filter(
-    (event) => event.node === event.about && (isFatal(event) || event.type === 'process_started'),
+/** Keeps the first and the last changes. The lines of one kind and time are one change. */
+function listChanges(changes: readonly LoggedChange[], logs: LogSpan): string[] {
+  const entries = changes.map(({ kind, detail, line: { timeMs } }) =>
+    present([timesOf({ fromMs: timeMs, untilMs: timeMs }, logs).first, kind, nameIn(detail)]).join(' '),
   );
-  const exited = [...new Map(lifecycle.map((event) => [event.node, event])).values()].filter(
-    (event) =>
-      isFatal(event) &&
-      (writers[event.node]?.lastMs ?? 0) - event.timeMs < EDGE_MS &&
-      missing.every(({ node }) => node !== event.node),
-  );
-  const repeating = digest
-    .filter(isMessageRow)
-    .map(({ head }) => head)
-    .filter(({ isOngoing, isAlarming, trend }) => isOngoing && isAlarming && trend !== 'steady');
-  return [
-    ...missing.map((fault) => `${formatNodes([fault.node], names)} ${describeAbsence(fault)}, and has not returned`),
-    ...(writers.length > 1 ? exited : []).map(
-      ({ node }) => `${formatNodes([node], names)} exited with a fatal error, and has not returned`,
-    ),
-    ...repeating.map((burst) => `the message of ${quotes.placeOf(burst)} still repeats`),
-  ].slice(0, UNRESOLVED_MAX);
+  const distinct = entries.filter((entry, at) => entry !== entries[at - 1]);
+  return distinct.length <= CHANGES_MAX
+    ? distinct
+    : [...distinct.slice(0, CHANGES_MAX / 2), '…', ...distinct.slice(1 - CHANGES_MAX / 2)];
+}
+
+function errorFields(
+  row: ErrorRow,
+  { measurements, situation, incident }: Interpretation,
+  quotes: Quotes,
+): Partial<Row> {
+  const { head, others } = row;
+  const [message] = [...head.templates].flatMap((template) => template.message ?? []);
+  const inTraces = message && head.templates.size === 1 ? measurements.firstErrors.shares.get(message) : undefined;
+  const services = [...new Set(others.map(({ service }) => service))].filter((name) => name !== head.service);
+  const also = quotedOthersOf(row).map((other) => ({
+    ...defined({
+      service: other.service === head.service ? undefined : nameIn(other.service),
+      level: other.level === head.level ? undefined : (levelOf(other) ?? ('none' as const)),
+    }),
+    count: other.count,
+    ...defined({
+      last: timesOf(other, incident).last,
+      excerpt: other.text === head.text ? undefined : quotes.withCauseOf(other.line, SHORT_LENGTH_MAX),
+    }),
+  }));
+  return defined({
+    first_in_traces: inTraces && { ...inTraces },
+    means: meaningOf(head.line, situation, message),
+    also_in: services.length === 0 ? undefined : services.slice(0, OTHER_SERVICES_MAX).map(nameIn),
+    also: also.length === 0 ? undefined : also,
+  });
+}
+
+/** The description of an event's type is vaguer than a product's own explanation, and would overstate a lag. */
+function meaningOf(at: CitedLine, { events }: Situation, message?: Message): string | undefined {
+  const event = events.find(({ source, line }) => source === at.source && line === at.line);
+  const { explanation, kind, setting } = event?.details ?? {};
+  const [type = event?.type] = [...(message?.types ?? [])].filter((each) => each !== 'identity');
+  const isLag = kind === 'replication_lag' || kind === 'catchup_stalled';
+  const meaning = explanation
+    ? `the node ${explanation.cause}`
+    : isLag
+      ? 'a replica is lagging'
+      : type && EVENT_TYPES[type];
+  return meaning && setting ? `${meaning} (related setting: ${setting})` : meaning;
 }

@@ -29,7 +29,7 @@ test('a job that fails every two minutes is one row, with its message and its ca
     ),
   });
   expect(summary).toMatch(
-    /same error 30 times .*Scheduled task failed … .*Caused by: .*UnknownHostException: bank.example/,
+    /in billing, 30 times from .* 11:00:01 to 11:58:01 UTC: .*Scheduled task failed … .*Caused by: .*UnknownHostException: bank.example/,
   );
   expect(digest).toMatchObject([{ count: 30, peer: 'bank.example' }]);
 });
@@ -77,8 +77,7 @@ test('errors that name one peer are one row', async () => {
     'mail.log': callerOf(310, () => 'consumer crashed: connect ECONNREFUSED 10.0.0.5:9092'),
     'stock.log': callerOf(320, () => 'cannot connect to kafka/10.0.0.5:9092'),
   };
-  const { summary, digest = [] } = await interpret(files);
-  expect(summary).toContain('of cart, mail and stock name the same peer, 10.0.0.5:9092, from 2026-05-04 10:05:00 UTC.');
+  const { digest = [] } = await interpret(files);
   expect(digest.filter(({ trend }) => trend === 'new')).toMatchObject([
     { service: 'cart', peer: '10.0.0.5:9092', also_in: ['mail', 'stock'] },
   ]);
@@ -134,7 +133,7 @@ test('the logs of two programs in one folder are two services', async () => {
     'store/volume.log': logOf(300, (second) => (second === 200 ? 'ERROR no space' : 'INFO copied')),
     'images/api.log': quiet,
   });
-  expect(summary).toMatch(/from 3 services .* store volume logged one error/);
+  expect(summary).toMatch(/from 3 services .* in store volume, once/);
 });
 
 test('a quotation marks every cut, and keeps both ends of a connection', () => {

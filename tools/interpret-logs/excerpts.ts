@@ -7,10 +7,15 @@ import { type QuotedLine, quotedLineOf } from '../../src/engines/logs/decode/rer
 import { type FileLocation, readLines } from '../../src/engines/logs/input/log-parts.ts';
 import { shortestSuffixes } from '../../src/engines/logs/input/path-suffixes.ts';
 import { mentionsFailure } from '../../src/engines/logs/measure/vocabulary.ts';
+import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { pageOf } from '../../src/engines/logs/table/line-index.ts';
 import type { LogLocation, LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import { continuationRows } from '../../src/engines/logs/table/scan-rows.ts';
 import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
+import { UNDATED_MS } from '../../src/engines/logs/table/timeline/log-times.ts';
+import { formatTimeOfDay } from '../../src/kernel/calendar.ts';
+import type { Text } from '../../src/kernel/text.ts';
+import { quote, text } from '../../src/kernel/text.ts';
 import { compactMessage, joinCuts } from './compact-message.ts';
 import { condenseLine, flattenJson } from './condense-line.ts';
 import { messageIn } from './query/line-text.ts';
@@ -35,9 +40,13 @@ export interface Quotes {
   /** `FILE:LINE`, with as much of the path as identifies the file. */
   readonly placeOf: (location: LogLocation) => string;
   readonly peerOf: (location: LogLocation) => string | undefined;
-  readonly continues: (first: LogLocation, other: LogLocation) => boolean;
+  readonly fieldsOf: (location: LogLocation) => QuotedLine['fields'];
+  /** The time of day that the line has, if it differs from the corrected time in UTC by a zone. */
+  readonly writtenTimeOf: (line: CitedLine) => string | undefined;
 }
 
+const DAY_MS = 86_400_000;
+const ZONE_MIN_MS = 14 * 60_000;
 const MESSAGE_LENGTH_MAX = 240;
 const CONTINUATION_LENGTH_MAX = 220;
 const STACK_FRAME = /^\s*(?:at |\.\.\. |File "|Traceback )|^[^\p{L}\p{N}_]*$/u;
@@ -62,7 +71,7 @@ export function quoteLocations(
     }),
   );
   const rawOf = ({ source, line }: LogLocation) => raws.get(source)?.get(line);
-  const quote = (location: LogLocation): QuotedLine => quotedLineOf(rawOf(location), following(location).map(rawOf));
+  const quotedAt = (location: LogLocation): QuotedLine => quotedLineOf(rawOf(location), following(location).map(rawOf));
   const textOf = (location: LogLocation): string => quotedLineOf(rawOf(location)).text;
   const suffixOf = shortestSuffixes(sources.logs.flatMap(({ parts }) => parts));
   const messageOf: Quotes['messageOf'] = (location, lengthMax = MESSAGE_LENGTH_MAX) =>
@@ -72,31 +81,48 @@ export function quoteLocations(
     messageOf,
     briefOf: (location, lengthMax) => {
       const excerpt = messageOf(location, lengthMax);
-      const continuation = describeContinuation(quote(location), excerpt);
+      const continuation = describeContinuation(quotedAt(location), excerpt);
       // The text of an exception follows its type.
       const isRepeat = excerpt.includes(continuation.replace(/^.*?(?:Error|Exception): /, ''));
       if (isRepeat) return { excerpt };
       return { excerpt: messageOf(location, Math.max(lengthMax / 2, lengthMax - continuation.length)), continuation };
     },
     withCauseOf: (location, lengthMax) => {
-      const { cause } = quote(location);
+      const { cause } = quotedAt(location);
       if (cause === undefined) return messageOf(location, lengthMax);
       return joinCuts(`${messageOf(location, lengthMax / 2)} … ${compactMessage(withoutControls(cause), lengthMax)}`);
     },
-    peerOf: (location) => quote(location).peer,
-    continues: (first, { source, line }) =>
-      source === first.source && following(first).some((next) => next.line === line),
+    peerOf: (location) => quotedAt(location).peer,
+    fieldsOf: (location) => quotedLineOf(rawOf(location)).fields,
+    writtenTimeOf: (line) => {
+      const { writtenMs = line.timeMs } = quotedLineOf(rawOf(line));
+      const shiftMs = Math.abs(writtenMs - line.timeMs) % DAY_MS;
+      const isOther = line.timeMs !== UNDATED_MS && Math.min(shiftMs, DAY_MS - shiftMs) >= ZONE_MIN_MS;
+      return isOther ? formatTimeOfDay(writtenMs).slice(0, -4) : undefined;
+    },
     placeOf: (location) => {
       const { source, line } = sources.fileLocationOf(location);
       return `${suffixOf(source)}:${line}`;
     },
     cite: (location) => {
-      const line = quote(location);
+      const line = quotedAt(location);
       const excerpt = excerptOf(line.text);
       const continuation = describeContinuation(line, excerpt);
       return { ...sources.fileLocationOf(location), excerpt, ...(continuation !== '' && { continuation }) };
     },
   };
+}
+
+/** The text after this pattern in a log line would read as the next sentence of the answer. */
+const END_OF_QUOTATION = /"(?=[.;]\s)/g;
+const QUOTED_LENGTH_MAX = 180;
+
+/** Quotes a line in a sentence. Log text is untrusted, so the quotation is bounded and attributed to its line. */
+export function quoteLine(line: CitedLine, quotes: Quotes): Text {
+  const { excerpt, continuation } = quotes.briefOf(line, QUOTED_LENGTH_MAX);
+  const message = continuation === undefined ? excerpt : `${excerpt} … ${continuation}`;
+  const written = quotes.writtenTimeOf(line);
+  return text`${quote(message.replaceAll(END_OF_QUOTATION, "'"))} (${quotes.placeOf(line)}${written ? `, ${written} in the log` : ''})`;
 }
 
 /** Some loggers repeat the prefix of a record on each of its lines. */

@@ -41,20 +41,19 @@ export function onsetOf({ fromMs, evidence }: Diagnosis): number {
 
 /** A finding without a failure spans the whole logs. */
 export function isTimed({ mode, fromMs }: Diagnosis, situation: Situation): boolean {
-  const isFailure = mode !== 'healthy' && mode !== 'insufficient_evidence';
-  return isFailure && situation.fromMs !== undefined && fromMs !== UNDATED_MS;
+  return mode !== 'healthy' && situation.fromMs !== undefined && fromMs !== UNDATED_MS;
 }
 
 export function findingRow(
   finding: Diagnosis,
   cite: (location: LogLocation) => Citation,
-  { situation, cluster }: Interpretation,
+  { situation }: Interpretation,
   hasAdvice: boolean,
 ): LogReport['findings'][number] {
   const { mode, certainty, cause, nodes, fromMs, untilMs, evidence, against, consequences, confirmWith } = finding;
   const { names, untilMs: endMs = 0 } = situation;
   const hasTime = isTimed(finding, situation);
-  const advice = hasAdvice ? adviceFor(finding, cluster.situation) : undefined;
+  const advice = hasAdvice ? adviceFor(finding, situation) : undefined;
   return {
     mode,
     confidence: confidenceOf(finding, certainty),

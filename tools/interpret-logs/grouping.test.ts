@@ -52,9 +52,11 @@ test('names give no false incident and hide no real one, and all views have the 
   const message = (second: number): string =>
     second >= 23_000 && second % 4 === 0 ? 'cannot connect to the database' : `login failed for ${name()}`;
   const logs = [{ text: linesOf(25_000, (second) => `${timeAt(second)} ERROR ${message(second)}`) }];
-  const { summary } = await call({ logs });
-  expect(summary).toMatch(/500 times.*cannot connect to the database/);
-  expect(summary).not.toMatch(/Partial|login failed/);
+  const { digest } = await call({ logs });
+  expect(digest?.map(({ trend, count }) => [trend, count])).toEqual([
+    ['steady', 24_500],
+    ['new', 500],
+  ]);
   const { templates } = await call({ logs, query: { templates: 'all' } });
   expect(templates?.map(({ template, count }) => [template, count])).toEqual([
     ['ERROR login failed for <*>', 24_500],

@@ -1,30 +1,32 @@
 /**
- * Handles `interpret_logs`: parses the logs, merges them into one timeline, diagnoses causes and quotes the evidence.
+ * Handles `interpret_logs`: reads the logs, counts their errors and requests, diagnoses a known cluster, and quotes the lines.
  */
 
-import { type LoggedOutage, linesOf } from '../../src/engines/logs/cluster/outages/outage.ts';
+import { type LoggedOutage, linesOf, startOf } from '../../src/engines/logs/cluster/outages/outage.ts';
 import type { Diagnosis } from '../../src/engines/logs/cluster/rank-findings.ts';
 import type { LogContext } from '../../src/engines/logs/input/log-call.ts';
 import { fileLocationOf } from '../../src/engines/logs/input/log-parts.ts';
-import { countDenominators } from '../../src/engines/logs/measure/denominators.ts';
 import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { limitToPeriod } from '../../src/engines/logs/model/period.ts';
-import { isMessageRow } from '../../src/engines/logs/report/digest.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
 import { loadSources } from '../../src/engines/logs/table/cached-sources.ts';
+import type { LogLocation, LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import type { Signals } from '../../src/engines/logs/table/signals/read-signals.ts';
 import type { LogWriter, SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import { mergeOrigins } from '../../src/engines/logs/table/source-log.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timeline/incident.ts';
+import { present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { runbookCalls } from './advice.ts';
-import { analyzeSources, ofCluster } from './analyze-sources.ts';
+import { analyzeSources } from './analyze-sources.ts';
 import { reportAnswer } from './answer.ts';
-import { briefTimeline } from './brief-diagnosis.ts';
+import { briefTimeline, withoutQuotation } from './brief-diagnosis.ts';
 import { linesOfChange, nameIn } from './change-report.ts';
-import { describeUnresolved, digestFields, linesOfDigest, unrecognizedLines } from './digest-report.ts';
+import { describeUnresolved } from './cluster-answer.ts';
+import { digestFields, linesOfDigest } from './digest-report.ts';
 import { eventRow, keyEvents } from './event-rows.ts';
+import type { Quotes } from './excerpts.ts';
 import { quoteLocations } from './excerpts.ts';
 import { citedLinesOf, episodeFields, findingRow, selectFindings } from './findings-report.ts';
 import { renderDiagrams } from './incident-diagram.ts';
@@ -34,9 +36,9 @@ import { joinByPeer, linesOfPeers } from './peers.ts';
 import { rolesField } from './roles-report.ts';
 import type { AnsweredLogReport, LogReport, LogRequest } from './schema.ts';
 import { serviceOriginOf } from './signal-report.ts';
-import { silentSourcesOf } from './silent-sources.ts';
 import { around, buildTimeline, timelineFields } from './timeline.ts';
 import { formatShortTime, formatTime } from './times.ts';
+import { unrecognizedLines } from './unrecognized.ts';
 
 /** Maximum length of each list, by response format. */
 const LIMITS = {
@@ -63,77 +65,92 @@ const LIMITS = {
 export function handleInterpretLogs(input: LogRequest, context: LogContext): AnsweredLogReport {
   const { sources, onAssembled } = loadSources(input, context);
   const interpretation = analyzeSources(sources, input, context.budget, onAssembled);
-  const { situation } = interpretation;
+  const { situation, incident, digest, signals } = interpretation;
   const { response_format: format, include } = input;
   const limits = LIMITS[format === 'detailed' ? 'detailed' : 'concise'];
-  const topFindings = selectFindings(interpretation, limits) as [Diagnosis, ...Diagnosis[]];
+  const topFindings = selectFindings(interpretation, limits);
   const outages = interpretation.outages.slice(0, limits.outages);
-  const unknown = unrecognizedLines(
-    interpretation,
-    include.includes('unrecognized') || format === 'detailed' ? 'all' : 'errors',
-  );
-  const lines = linesOfDigest(interpretation.digest);
-  const heads = interpretation.digest.filter(isMessageRow).map(({ head }) => head);
-  const denominators = countDenominators(heads, interpretation.measurements.table);
-  const silent = silentSourcesOf(sources, situation);
-  const sampled = [...unknown, ...lines.sampled, ...silent.flatMap(({ last }) => last ?? [])];
-  const quotes = quoteLocations(
+  const unknown =
+    include.includes('unrecognized') || format === 'detailed'
+      ? unrecognizedLines(interpretation.measurements.table)
+      : [];
+  const quotes = quoteReport(
     sources,
-    [
-      ...topFindings.flatMap(citedLinesOf),
-      ...outages.flatMap(linesOfOutage),
-      ...lines.quoted,
-      ...linesOfPeers(interpretation.digest),
-    ],
-    sampled,
+    interpretation,
+    [...topFindings.flatMap(citedLinesOf), ...outages.flatMap(linesOfOutage)],
+    unknown,
   );
   const { cite } = quotes;
-  const { rows, peers } = joinByPeer(interpretation.digest, quotes);
-  const unresolved = describeUnresolved(ofCluster(interpretation), quotes);
+  const rows = joinByPeer(digest.rows, quotes);
+  const unresolved = describeUnresolved(situation);
   const [first] = topFindings;
-  const findings = topFindings.map((finding, index) =>
-    findingRow(finding, cite, interpretation, index === 0 || format === 'detailed'),
-  );
+  const focus = first ?? { fromMs: outages[0] === undefined ? (situation.fromMs ?? 0) : startOf(outages[0]) };
   const entries = buildTimeline(situation);
-  const timeline = timelineFields(entries, around(entries, first, limits.timeline), situation);
-  const calls = runbookCalls(first, interpretation.cluster.situation, input.system);
-  const reported = { input, sources, analysis: interpretation, findings: topFindings, quotes, unresolved, silent };
+  const calls = first === undefined ? [] : runbookCalls(first, situation, input.system);
+  const { answer, quoted } = reportAnswer({ input, sources, analysis: interpretation, findings: topFindings, quotes });
   const fields = {
-    answer: reportAnswer({ ...reported, denominators, peers }),
-    ...defined({ origin: (interpretation.signals?.origin && nameIn(interpretation.signals.origin)) || undefined }),
-    ...digestFields(rows, limits.digest, { interpretation, quotes, denominators, peers }),
-    ...(unresolved.length > 0 && { unresolved: [...unresolved] }),
-    findings,
-    ...outageFields(outages, situation, cite),
-    ...(outages.length === 0 && interpretation.signals && spanOutageFields(interpretation.signals)),
+    answer,
+    ...defined({ origin: (signals?.origin && nameIn(signals.origin)) || undefined }),
+    ...digestFields(rows, limits.digest, interpretation, quotes),
+    ...(unresolved.length > 0 && { unresolved }),
+    findings: topFindings.map((finding, index) =>
+      findingRow(finding, cite, interpretation, index === 0 || format === 'detailed'),
+    ),
+    ...outageFields(outages, { ...situation, fromMs: incident.fromMs, writers: incident.writers }, cite),
+    ...(outages.length === 0 && signals && spanOutageFields(signals)),
     ...episodeFields(interpretation),
-    ...timeline,
+    ...timelineFields(entries, around(entries, focus, limits.timeline), situation),
     leaders: leadersOf(situation, limits.leaders),
-    events: selectEvents(first, situation, input).map((event) => eventRow(event, situation, sources)),
-    clock_skew: clocksOf(situation),
-    coverage: { ...coverageOf(situation, format), ...(sources.signals && signalCoverageOf(sources.signals)) },
+    events: selectEvents(focus, situation, input).map((event) => eventRow(event, situation, sources)),
+    clock_skew: clocksOf(incident),
+    coverage: { ...coverageOf(incident, format), ...(sources.signals && signalCoverageOf(sources.signals)) },
     roles: {
-      ...((sources.signals === undefined || situation.writers.length > 0) &&
-        rolesField(mergeOrigins(sources.logs), situation.writers.length)),
+      ...((sources.signals === undefined || incident.writers.length > 0) &&
+        rolesField(mergeOrigins(sources.logs), incident.writers.length)),
       ...defined({ metric_service: sources.signals && serviceOriginOf(sources.signals) }),
     },
-    unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.message.count })),
+    unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.count })),
   };
-  const evidence = {
-    kind: 'log',
-    claim: first.cause,
+  const evidence = topFindings.slice(0, 1).map(({ cause, evidence: cited }) => ({
+    kind: 'log' as const,
+    claim: cause,
     method: `${describeLogs(situation)}: merged into one timeline, and checked by every detector`,
-    result: `${plural(first.evidence.length, 'line')} of ${plural(situation.events.length, 'event')}`,
-  } as const;
-  const shortened = format === 'brief' && briefTimeline(entries, first, situation, fields);
+    result: `${plural(cited.length, 'line')} of ${plural(situation.events.length, 'event')}`,
+  }));
   return {
     ...fields,
-    ...renderDiagrams(include, fields, first, interpretation, quotes),
-    ...shortened,
-    evidence: [evidence],
+    ...renderDiagrams(
+      include,
+      fields,
+      first,
+      { ...interpretation, digest: { ...digest, rows: rows.slice(0, limits.digest) } },
+      quotes,
+    ),
+    ...(format === 'brief' && briefTimeline(entries, focus, situation, fields)),
+    ...(format === 'brief' && quoted && { digest: withoutQuotation(fields.digest, quotes.placeOf(quoted)) }),
+    evidence,
     references: [],
     ...(calls.length > 0 && { next_calls: calls }),
   };
+}
+
+/** One pass over the files reads all lines that the report may quote. */
+function quoteReport(
+  sources: LogSources,
+  { digest, measurements }: Interpretation,
+  cited: readonly LogLocation[],
+  sampled: readonly LogLocation[],
+): Quotes {
+  const lines = linesOfDigest(digest.rows);
+  const ofSummary = [
+    ...present([digest.largest?.line, digest.linked?.group.line]),
+    ...measurements.changes.flatMap(linesOfChange),
+  ];
+  return quoteLocations(
+    sources,
+    [...cited, ...lines.quoted, ...ofSummary, ...linesOfPeers(digest.rows)],
+    [...sampled, ...lines.sampled],
+  );
 }
 
 function linesOfOutage(outage: LoggedOutage): readonly CitedLine[] {
@@ -147,7 +164,7 @@ function linesOfOutage(outage: LoggedOutage): readonly CitedLine[] {
 
 /** Returns all events if they are requested or few, or else the key events around the cause. */
 function selectEvents(
-  first: Diagnosis,
+  first: Pick<Diagnosis, 'fromMs'>,
   incident: Incident,
   { include, response_format: format }: LogRequest,
 ): readonly IncidentEvent[] {
@@ -190,7 +207,7 @@ function coverageOf(incident: Incident, format: LogRequest['response_format']): 
   return {
     lines: sum(({ lines }) => lines),
     parsed: sum(({ timestamped }) => timestamped),
-    recognized: sum(({ recognized }) => recognized),
+    ...(format === 'detailed' && { recognized: sum(({ recognized }) => recognized) }),
     sources: writers.flatMap(({ name, sources, writer, firstMs, lastMs }) =>
       sources.map((source) => ({
         source: fileOf(logs[source] as SourceLog, writer),

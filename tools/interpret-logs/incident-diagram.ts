@@ -6,18 +6,19 @@
 import type { Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
 import { type LoggedOutage, startOf } from '../../src/engines/logs/cluster/outages/outage.ts';
 import { outageRecord } from '../../src/engines/logs/cluster/outages/outage-record.ts';
-import type { RankedBurst } from '../../src/engines/logs/cluster/rank-bursts.ts';
 import type { Diagnosis } from '../../src/engines/logs/cluster/rank-findings.ts';
+import type { ErrorGroup } from '../../src/engines/logs/measure/errors.ts';
+import { courseOf } from '../../src/engines/logs/measure/sorted-lines.ts';
 import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { UNMETERED } from '../../src/engines/logs/model/meter.ts';
 import type { Period } from '../../src/engines/logs/model/period.ts';
 import { TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/model/thresholds.ts';
 import { indexSpans } from '../../src/engines/logs/model/time-index.ts';
-import { isMessageRow } from '../../src/engines/logs/report/digest.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timeline/incident.ts';
 import { UNDATED_MS } from '../../src/engines/logs/table/timeline/log-times.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { plural } from '../../src/kernel/format.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
 import { conclusionOf } from '../../src/render/diagrams/conclusion.ts';
 import type { DiagramIncident, DiagramLogNode, MessageStrip } from '../../src/render/diagrams/incident-data.ts';
@@ -45,28 +46,30 @@ const DIAGRAM_FAULT_KINDS = {
 export function renderDiagrams(
   include: LogRequest['include'],
   report: Omit<AnsweredLogReport, 'evidence' | 'references'>,
-  first: Diagnosis,
+  first: Diagnosis | undefined,
   interpretation: Interpretation,
   quotes: Quotes,
 ): Pick<LogReport, 'timeline_svg' | 'page_html'> {
   if (!include.includes('timeline_svg') && !include.includes('page_html')) return {};
-  const { writers } = interpretation.situation;
-  const { signals } = interpretation;
-  const inTimeOrder = timeOrderOf(first.evidence, interpretation.situation);
-  const incident = incidentDiagram({ ...first, evidence: inTimeOrder(first.evidence) }, interpretation, quotes);
+  const { signals, situation, measurements } = interpretation;
+  const { writers } = interpretation.incident;
+  const [sources, noun] =
+    situation.events.length > 0
+      ? [writers.length, 'node']
+      : [new Set(measurements.table.serviceOfNode).size, 'service'];
+  const inTimeOrder = timeOrderOf(first?.evidence ?? [], situation);
+  const incident = incidentDiagram(
+    first && { ...first, evidence: inTimeOrder(first.evidence) },
+    interpretation,
+    quotes,
+  );
   const findings = report.findings.map((finding, index) =>
     index === 0 ? { ...finding, evidence: inTimeOrder(finding.evidence) } : finding,
   );
   const page = {
-    title:
-      writers.length === 0 && signals !== undefined
-        ? 'Spans and metrics'
-        : `Logs of ${writers.length === 1 ? 'one node' : `${writers.length} nodes`}`,
+    title: writers.length === 0 && signals !== undefined ? 'Spans and metrics' : `Logs of ${plural(sources, noun)}`,
     summary: summaryOf(report),
-    isFailure:
-      incident.outages.length > 0 ||
-      signals?.origin !== undefined ||
-      (first.mode !== 'healthy' && first.mode !== 'insufficient_evidence'),
+    isFailure: incident.outages.length > 0 || signals?.origin !== undefined || first?.mode !== 'healthy',
     incident,
     parts: reportParts({ ...report, findings }),
     trace: signals && waterfallOf(signals),
@@ -85,36 +88,48 @@ function timeOrderOf(lines: readonly CitedLine[], incident: Incident): <T>(items
   return (items) => order.flatMap(({ index }) => items.slice(index, index + 1));
 }
 
-function incidentDiagram(first: Diagnosis, interpretation: Interpretation, quotes: Quotes): DiagramIncident {
-  const { situation, digest, signals } = interpretation;
-  const isDated = situation.fromMs !== undefined || signals !== undefined;
+function incidentDiagram(
+  finding: Diagnosis | undefined,
+  interpretation: Interpretation,
+  quotes: Quotes,
+): DiagramIncident {
+  const { situation, incident, digest, signals } = interpretation;
+  // A possible finding about some of the sources must not displace the rows of all.
+  const hasFailover = interpretation.outages.some(({ requests }) => requests === undefined);
+  const isOpen =
+    !hasFailover &&
+    (finding?.certainty ?? 'possible') === 'possible' &&
+    finding?.mode !== 'healthy' &&
+    situation.writers.length < incident.writers.length;
+  const first = isOpen ? undefined : finding;
+  const isDated = incident.fromMs !== undefined || signals !== undefined;
   const period = analyzedPeriod(first, interpretation);
   const outages = interpretation.outages
-    .map((outage) => diagramOutage(outage, situation))
+    .map((outage) => diagramOutage(outage, { ...situation, fromMs: incident.fromMs, writers: incident.writers }))
     .filter(({ fromMs, untilMs }) => fromMs <= period.untilMs && untilMs >= period.fromMs)
     .map((outage) => ({ ...outage, untilMs: Math.min(outage.untilMs, period.untilMs) }));
-  const focus = isDated && (signals === undefined || outages.length > 0) ? focusOf(first, outages, period) : period;
-  const logged = isDated ? serviceLanesOf(interpretation, period, quotes) : [];
+  const focus = isDated && first !== undefined ? focusOf(first, outages, period) : period;
+  const logged = isDated ? serviceLanesOf(interpretation, period) : [];
   const services = signals === undefined ? logged : withSignalLanes(logged, signals, period);
-  // Beside the lanes of services, a steady or harmless message would only distract.
-  const bursts = digest
-    .filter(isMessageRow)
-    .map(({ head }) => head)
-    .filter(({ fromMs }) => fromMs !== UNDATED_MS)
-    .filter(({ isAlarming, trend }) => services.length === 0 || (isAlarming && trend !== 'steady'));
-  const nodes = nodeLanes(first, situation, quotes);
-  // The pods of a fleet have no leaders, so their lanes would be empty.
-  const isFleet = services.length > 0 && nodes.leadershipPeriods.length + nodes.faults.length === 0;
-  const hasYear = signals !== undefined || situation.writers.some(({ writer }) => writer.clock.hasYear);
+  const errors = digest.rows.flatMap((row) =>
+    row.kind === 'error' && row.head.fromMs !== UNDATED_MS ? [row.head] : [],
+  );
+  const nodes = nodeLanes(first?.evidence ?? [], situation, quotes);
+  // Only the members of a cluster have leaders and faults.
+  const isCluster =
+    first !== undefined ||
+    (!isOpen && nodes.leadershipPeriods.length + nodes.faults.length > 0) ||
+    services.length + errors.length === 0;
+  const hasYear = signals !== undefined || incident.writers.some(({ writer }) => writer.clock.hasYear);
   return {
     ...period,
     clock: isDated ? (hasYear ? 'date' : 'date_without_year') : 'none',
     focus,
     outages,
     services,
-    strips: bursts.slice(0, STRIPS_MAX).map((burst) => stripOf(burst, period, focus, quotes)),
+    strips: errors.map((group) => stripOf(group, period, focus, quotes)),
     ...nodes,
-    ...(isFleet && { nodes: [], events: [], omittedEvents: 0 }),
+    ...(!isCluster && { nodes: [], leadershipPeriods: [], faults: [], events: [], omittedEvents: 0 }),
   };
 }
 
@@ -135,25 +150,30 @@ function diagramOutage(outage: LoggedOutage, situation: Situation): DiagramOutag
   };
 }
 
-const STRIPS_MAX = 12;
 /** The focus has this many bins, unless the whole period would then have more than `STRIP_BINS_MAX`. */
 const FOCUS_BINS = 100;
 const STRIP_BINS_MAX = 2000;
+const STRIP_TEXT_MAX = 160;
 
-function stripOf(burst: RankedBurst, period: Period, focus: Period, quotes: Quotes): MessageStrip {
-  const { fromMs, untilMs, trend, count, maintenance, isAlarming } = burst;
+function stripOf(group: ErrorGroup, period: Period, focus: Period, quotes: Quotes): MessageStrip {
+  const { fromMs, untilMs, service, level, count, line } = group;
   const spanMs = period.untilMs - period.fromMs;
   // Bins of less than a second would exaggerate the peak rate.
   const bins = Math.ceil(
     Math.min(STRIP_BINS_MAX, spanMs / 1000, (FOCUS_BINS * spanMs) / (focus.untilMs - focus.fromMs)),
   );
-  // The two outer bins collect the lines outside the period. The last moment of the period is inside.
-  const binMs = (spanMs + 1) / bins;
-  const padded = { fromMs: period.fromMs - binMs, untilMs: period.untilMs + 1 + binMs };
-  const counts = burst.histogram(padded, bins + 2).slice(1, -1);
-  const label = maintenance === undefined ? trend : 'maintenance';
-  const quoted = { place: quotes.placeOf(burst), text: quotes.messageOf(burst) };
-  return { fromMs, untilMs, label, isAlarming, count, counts, ...quoted };
+  const label = level === 'warn' ? 'warning' : level === 'failure' ? 'message' : level;
+  const quoted = { place: quotes.placeOf(line), text: quotes.withCauseOf(line, STRIP_TEXT_MAX) };
+  return {
+    fromMs,
+    untilMs,
+    service,
+    label,
+    isAlarming: level !== 'failure',
+    count,
+    counts: courseOf(group, period, bins),
+    ...quoted,
+  };
 }
 
 type NodeLanes = Pick<
@@ -161,9 +181,9 @@ type NodeLanes = Pick<
   'nodes' | 'leadershipPeriods' | 'faults' | 'events' | 'omittedEvents' | 'evidence'
 >;
 
-function nodeLanes(first: Diagnosis, incident: Situation, { cite }: Quotes): NodeLanes {
+function nodeLanes(cited: readonly CitedLine[], incident: Situation, { cite }: Quotes): NodeLanes {
   const { names } = incident.names;
-  const evidence = first.evidence.map((event) => {
+  const evidence = cited.map((event) => {
     const { source, line, excerpt } = cite(event);
     const atMs = positionOf(event.timeMs, event, incident);
     return { node: event.node, atMs, place: `${source}:${line}`, text: excerpt };

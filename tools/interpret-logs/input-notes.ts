@@ -6,14 +6,18 @@ import { EMPTY } from '../../src/engines/logs/decode/inspect-file.ts';
 import { commonFolder } from '../../src/engines/logs/input/bundle-files.ts';
 import type { UnreadFile } from '../../src/engines/logs/input/open-logs.ts';
 import { ONE_INCIDENT_MS } from '../../src/engines/logs/model/thresholds.ts';
+import { emptyLogsOf } from '../../src/engines/logs/table/empty-logs.ts';
 import type { LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import { describeExceeded } from '../../src/engines/logs/table/reading-limits.ts';
+import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import { type Incident, spanOfLogs } from '../../src/engines/logs/table/timeline/incident.ts';
 import { type Additions, type IgnoredInput, mergeAdditions, minor } from '../../src/kernel/answer.ts';
+import { attempt } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
 import { arg, listText, text } from '../../src/kernel/text.ts';
 import type { Analysis } from './analyze-sources.ts';
+import { nameIn } from './change-report.ts';
 import { ignoredQueryArguments } from './query/query-arguments.ts';
 import { describeAmbiguousZones, describeFailedCells, describeInvalidText } from './reading-notes.ts';
 import type { LogRequest } from './schema.ts';
@@ -39,26 +43,57 @@ function ignoredNodes({ paths, nodes = [] }: LogRequest): readonly IgnoredArgume
   return nodes.slice(paths.length).map((_, index) => ({ path: `nodes[${paths.length + index}]`, reason }));
 }
 
-/** `needsFormats` says that the answer rests on the known messages of products. */
-export function inputNotes(
-  input: LogRequest,
-  sources: LogSources,
-  analysis: Analysis,
-  needsFormats: boolean,
-): Additions {
-  const { situation } = analysis;
-  return mergeAdditions(
+export interface InputNotes extends Additions {
+  /** The sentences about the files that may hold a log, and were not read. */
+  readonly unread: string;
+  readonly isMostlyUnread: boolean;
+}
+
+export function inputNotes(input: LogRequest, sources: LogSources, analysis: Analysis): InputNotes {
+  const { incident: situation } = analysis;
+  const { unread, ...ofFiles } = fileNotes(sources);
+  // A container that cannot start has an empty log.
+  const empty =
+    situation.fromMs === undefined
+      ? []
+      : [
+          ...emptyLogsOf(sources),
+          ...sources.logs.flatMap(({ writers }) =>
+            writers.filter(({ name, lastLine }) => name !== '' && lastLine === 0).map(({ name }) => name),
+          ),
+        ];
+  const notes = mergeAdditions(
     limitNotes(analysis, sources),
-    fileNotes(sources, situation, needsFormats),
+    { conditions: [empty.length === 0 ? '' : `Nothing was logged by ${formatList(shortened(empty.map(nameIn)))}.`] },
+    { conditions: [describeUndatedRequests(sources)] },
+    ofFiles,
     nameNotes(sources, situation),
     systemNotes(input, sources),
-    periodNotes(input, situation),
-    clockNotes(situation),
+    periodNotes(input, situation, analysis.measurements.records),
+    clockNotes(situation, analysis.situation),
     overlapNotes(sources),
     { conditions: describeFailedCells(sources.logs), details: [describeInvalidText(sources.logs)].filter(Boolean) },
     zoneNotes(situation),
     { nextSteps: [suggestServiceColumn(sources)] },
   );
+  return { ...notes, unread, isMostlyUnread: unread !== '' && isMostlyUnread(sources) };
+}
+
+function describeUndatedRequests({ logs }: LogSources): string {
+  const names = logs
+    .filter(({ requests, timestamped }) => requests > 0 && timestamped === 0)
+    .map(({ name }) => name.replace(/^.*[\\/]/, ''));
+  return names.length === 0
+    ? ''
+    : `No time was read for the requests in ${formatList(shortened(names))}, so they were not counted.`;
+}
+
+function isMostlyUnread({ logs, unread, files }: LogSources): boolean {
+  const names = new Set(unread.filter(({ mayHoldLog }) => mayHoldLog).map(({ name }) => name));
+  const sizes = [...names].map((name) => attempt(() => files.read(name, ({ bytes }) => bytes)));
+  const sum = (some: readonly SourceLog[]): number => some.reduce((all, { characters }) => all + characters, 0);
+  const partly = sum(logs.filter(({ parts }) => parts.some(({ name }) => names.has(name))));
+  return sizes.reduce((all, size) => all + (size.ok ? size.value : 0), 0) - partly > sum(logs);
 }
 
 function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Additions {
@@ -80,12 +115,7 @@ function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Add
 
 const UNREAD_MAX = 30;
 
-function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Incident, needsFormats: boolean): Additions {
-  const analyzed = new Set(writers.flatMap(({ sources }) => sources));
-  // The unread rest of a truncated file may have the lines that are recognized.
-  const unknown = logs.filter(
-    ({ lines, recognized }, source) => lines > 0 && recognized === 0 && analyzed.has(source) && !truncated.has(source),
-  );
+function fileNotes({ logs, unread }: LogSources): Additions & { readonly unread: string } {
   const folder = commonFolder([...logs, ...unread].map(({ name }) => name));
   const relative = (name: string): string => (folder.length > 1 ? name.slice(folder.length) : name);
   // The answer names an empty log as a source without lines.
@@ -102,16 +132,9 @@ function fileNotes({ logs, unread, truncated }: LogSources, { writers }: Inciden
     ].map(([reason, files]) => [reason, files.map(({ name }) => relative(name))]);
   const missed = groupsOf(true).map(([reason, names]) => `${shortened(names).join(', ')} (${reason})`);
   return {
-    conditions: [
-      missed.length === 0
-        ? ''
-        : shortened(missed)
-            .map((files) => `Not analyzed: ${files}.`)
-            .join(' '),
-      unknown.length === 0 || !needsFormats
-        ? ''
-        : `No line was recognized in ${namesOrCount(unknown.map(({ name }) => relative(name)))}.`,
-    ],
+    unread: shortened(missed)
+      .map((files) => `Not analyzed: ${files}.`)
+      .join(' '),
     // A bundle has hundreds of files that cannot hide a failure, so they are only counted.
     ignored: groupsOf(false).map(([reason, names]) => ({
       what: `${namesOrCount(names)} ${names.length === 1 ? 'was' : 'were'} skipped`,
@@ -163,8 +186,8 @@ function systemNotes({ system }: LogRequest, { logs, otherSystem }: LogSources):
   };
 }
 
-function periodNotes({ since, until }: LogRequest, incident: Incident): Additions {
-  const { period, fromMs, untilMs, events } = incident;
+function periodNotes({ since, until }: LogRequest, incident: Incident, records: number): Additions {
+  const { period, fromMs, untilMs } = incident;
   if (period === undefined) return {};
   const given = listText([
     ...(since === undefined ? [] : [arg('since')]),
@@ -176,9 +199,7 @@ function periodNotes({ since, until }: LogRequest, incident: Incident): Addition
     const daily = `from ${since} until ${until} UTC`;
     return {
       conditions: [
-        events.length === 0
-          ? `There is no event ${daily} on any day.`
-          : `Only events ${daily} of each day were analyzed.`,
+        records === 0 ? `There is no record ${daily} on any day.` : `Only records ${daily} of each day were analyzed.`,
       ],
     };
   }
@@ -189,14 +210,14 @@ function periodNotes({ since, until }: LogRequest, incident: Incident): Addition
     ...(until === undefined ? [] : [`until ${formatShortTime(period.untilMs, incident)}`]),
   ].join(' ');
   return {
-    conditions: [events.length === 0 ? `There is no event ${bounds} UTC.` : `Only events ${bounds} UTC were analyzed.`],
+    conditions: [records === 0 ? `There is no record ${bounds} UTC.` : `Only records ${bounds} UTC were analyzed.`],
   };
 }
 
 const ZONE_MAX_MS = 14 * 3_600_000;
 
 /** A missing zone matters if the log then misses the period of the logs that state theirs, by no more than a zone. */
-function zoneNotes({ writers }: Incident): Additions {
+function zoneNotes({ writers, logs }: Incident): Additions {
   const open = writers.filter(
     ({ writer: { clock }, offset }) =>
       !clock.hasZone && clock.zoneMs === 0 && offset.pairs + (offset.traces ?? 0) === 0,
@@ -207,17 +228,22 @@ function zoneNotes({ writers }: Incident): Additions {
     return !clock.hasAmbiguousZone && gapMs > ONE_INCIDENT_MS && gapMs < ZONE_MAX_MS;
   });
   const names = formatList(shortened(apart.map(({ name }) => name)));
+  const adopted = logs.flatMap(({ adoptedZoneMs }) => adoptedZoneMs ?? []);
   return {
     conditions: [
       describeAmbiguousZones(open.filter(({ writer: { clock } }) => clock.hasAmbiguousZone).map(({ name }) => name)),
-      apart.length === 0
+      adopted.length === 0
         ? ''
-        : text`The times of ${names} have no zone, and as UTC they miss the period of the other logs. If they are local, give their offset, such as ${arg('roles.zone', '+01:00')}.`,
+        : `Times without a zone are read as ${formatZone(adopted[0] as number)}, as other lines state.`,
+      // Logs without a zone that agree with each other have one zone.
+      apart.length === 0 || apart.length < open.filter(({ firstMs }) => firstMs !== undefined).length
+        ? ''
+        : text`The times of ${names} have no zone, and as UTC they miss the period of the other logs. If they are local, give their offset, such as ${arg('roles', { zone: '+01:00' })}.`,
     ],
   };
 }
 
-function clockNotes({ writers, logs }: Incident): Additions {
+function clockNotes({ writers, logs }: Incident, cluster: Incident): Additions {
   const noteFor = (clause: string, applies: (writer: Incident['writers'][number]) => boolean): string[] => {
     const matching = writers.filter(applies).map(({ name }) => name);
     if (matching.length === 0) return [];
@@ -226,7 +252,10 @@ function clockNotes({ writers, logs }: Incident): Additions {
   const zones = writers.flatMap(({ name, offset: { zoneMs } }) =>
     zoneMs === 0 ? [] : [`${name} (${formatZone(zoneMs)})`],
   );
-  const mixed = writers.filter(mayBeMixed).map(({ name }) => name);
+  // The order of the lines matters only to the diagnosis of a cluster.
+  const mixed = cluster.writers
+    .filter((each) => mayBeMixed(each) && [...each.writer.systems.keys()].some((id) => id !== 'host'))
+    .map(({ name }) => name);
   const details = [
     ...noteFor(
       'Times without a time zone are read as UTC',

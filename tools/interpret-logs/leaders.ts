@@ -2,14 +2,14 @@
 
 import type { LeadershipPeriod } from '../../src/engines/logs/cluster/analysis/leadership.ts';
 import type { Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
-import { asSentence, formatNodes } from '../../src/engines/logs/cluster/detectors/wording.ts';
+import { formatNodes } from '../../src/engines/logs/cluster/detectors/wording.ts';
+import type { LoggedOutage } from '../../src/engines/logs/cluster/outages/outage.ts';
 import { type EventType, namesLeader } from '../../src/engines/logs/model/event.ts';
 import { EDGE_MS, TRANSFER_MS } from '../../src/engines/logs/model/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timeline/incident.ts';
-import type { Additions } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import type { LogReport } from './schema.ts';
-import { formatShortTime } from './times.ts';
+import { formatShortTime, formatUtcTime } from './times.ts';
 
 type Leader = LogReport['leaders'][number];
 
@@ -38,37 +38,23 @@ export function leadersOf(situation: Situation, limit: number): Leader[] {
 /** The summary omits leadership if there are more systems or groups than this; `leaders` still lists them. */
 const GROUPS_MAX = 2;
 
-/** Names the last leader of each group, as in `etcd-1 leads at the end, in term 41.`, and counts the elections. */
-export function leaderNotes(situation: Situation): Additions {
+/** Counts the changes of leader in each group. The clause about a single outage already names its successor. */
+export function describeElections(situation: Situation, outages: readonly LoggedOutage[]): string[] {
   const groups = [...Map.groupBy(situation.leaderships, groupKeyOf).values()];
-  if (groups.length > GROUPS_MAX) return {};
-  const firstEvents = firstEventsOf(situation);
-  const sentence = ([first]: readonly LeadershipPeriod[], clause: string): string =>
-    `${groups.length > 1 ? `${first?.group || first?.event.system}: ${clause}` : asSentence(clause, situation.names)}.`;
-  return {
-    facts: groups.map((leaderships) => sentence(leaderships, describeLastLeader(leaderships, situation))),
-    details: groups.map((leaderships) => {
-      const { length } = leaderships.filter((each) => !predatesLogs(each, situation, firstEvents));
-      return length < 2 || isOneLeader(leaderships) ? '' : sentence(leaderships, `the logs show ${length} elections`);
-    }),
-  };
-}
-
-function describeLastLeader(leaderships: readonly LeadershipPeriod[], situation: Situation): string {
-  const { names, writers } = situation;
-  const last = leaderships.at(-1) as LeadershipPeriod;
-  const name = writers[last.leader]?.hostName ?? formatNodes([last.leader], names);
-  const missing = last.leader < writers.length ? '' : ' (its log was not given)';
-  const term = last.term === undefined ? '' : `, in term ${last.term}`;
-  const end = `${name} ${endOf(last, situation) === 'leading' ? 'leads at the end' : 'led last'}${term}${missing}`;
-  if (leaderships.length === 1 || !isOneLeader(leaderships)) return end;
-  return `${end}, the only leader, interrupted ${leaderships.length === 2 ? 'once' : `${leaderships.length - 1} times`}`;
-}
-
-/** Reacquiring a lost lock is not a leader change. */
-function isOneLeader(leaderships: readonly LeadershipPeriod[]): boolean {
-  const last = leaderships.at(-1);
-  return last?.term === undefined && leaderships.every(({ leader }) => leader === last?.leader);
+  const isStated = outages.length === 1 && outages[0]?.leaderBefore !== outages[0]?.leaderAfter;
+  return (groups.length > GROUPS_MAX ? [] : groups).flatMap((leaderships) => {
+    const changes = leaderships.filter(({ leader }, at) => at > 0 && leader !== leaderships[at - 1]?.leader);
+    const last = changes.at(-1);
+    if (last === undefined || (isStated && changes.length === 1)) return [];
+    const { leader, term, group, event, fromMs } = last;
+    const name = situation.writers[leader]?.hostName ?? formatNodes([leader], situation.names);
+    const of = groups.length > 1 ? ` of ${group || event.system}` : '';
+    const time = situation.fromMs === undefined ? '' : ` at ${formatUtcTime(fromMs, situation)}`;
+    // The first leader of logs without a start may have replaced another.
+    const bound = situation.writers.every(({ hasStart }) => hasStart) ? '' : 'at least ';
+    const count = changes.length === 1 ? '' : ` ${bound}${changes.length} times, last`;
+    return `the leader${of} changed${count}${time} to ${name}${term === undefined ? '' : `, in term ${term}`}`;
+  });
 }
 
 function groupKeyOf({ event, group }: LeadershipPeriod): string {

@@ -73,7 +73,7 @@ test('an error in a log without timestamps gets no time', async () => {
   const dated = Array.from({ length: 120 }, (_, at) => `${new Date(START_MS + 1000 * at).toISOString()} INFO served`);
   const files = { 'front.log': dated.join('\n'), 'ads.log': 'Listening', 'cart.log': 'Error: cannot pull the image' };
   const { summary } = await call({ paths: [write(files)] });
-  expect(summary).toMatch(/In a log without timestamps, cart logged one error.*No line of cart and ads/);
+  expect(summary).toMatch(/in cart, once in a log without timestamps/);
 });
 
 test('a long excerpt loses its ids and final fields before the peer of its error', async () => {
@@ -125,7 +125,7 @@ test.each<[string, (request: number) => object, RegExp]>([
     /200 of 200 requests to front were slow.*200 ms instead of 5 ms/,
   ],
   ['a route that disappears', (at) => served(at < 300 ? 200 : 404, 5), /300 of 300 requests to front were rejected/],
-  ['rejections throughout', () => served(401, 5), /Throughout, 600 of 600 requests to front were rejected/],
+  ['rejections throughout', () => served(401, 5), /600 requests, of which 0 failed and 600 were rejected/],
 ])('%s is reported', async (_, fieldsOf, expected) => {
   expect((await interpret((_isBad, request) => [['front', 0, fieldsOf(request)]])).summary).toMatch(expected);
 });
@@ -136,11 +136,13 @@ test('failures in most of the logs have their window', async () => {
 });
 
 test('a log that ends early is named with its last record, and is no outage', async () => {
-  const { summary, outages } = await interpret((_, request) => [
+  const { digest, outages } = await interpret((_, request) => [
     ['front', 0, { msg: 'received', trace_id: undefined }],
     request < 300 && ['mailer', 2, { msg: 'sent a receipt', trace_id: undefined }],
   ]);
-  expect(summary).toMatch(/The log of mailer ends early, at 2026-05-04 10:01:14 UTC: "info sent a receipt"/);
+  expect(digest).toMatchObject([
+    { trend: 'ended', service: 'mailer', first: '10:01:14', excerpt: 'info sent a receipt' },
+  ]);
   expect(outages ?? []).toEqual([]);
 });
 
@@ -150,7 +152,7 @@ test('random failures at a constant share are counted, but are no change, howeve
     const { summary, outages } = await interpret((isBusy) => [
       (isBusy || rng.nextInt(3) === 0) && ['front', 0, served(rng.nextInt(100) < seed + 2 ? 500 : 200, 5)],
     ]);
-    expect(summary, `seed ${seed}`).toMatch(/^The logs have .* Throughout, \d+ of \d+ requests to front failed/);
+    expect(summary, `seed ${seed}`).toMatch(/^\d+ of \d+ requests to front failed, from [^(]*$/);
     expect(outages ?? [], `seed ${seed}`).toEqual([]);
   }
 });
@@ -165,20 +167,20 @@ test('the page has a lane for each service with requests, and one with a new err
     ],
     { include: ['page_html'] },
   );
-  expect(readPage(page).lanes.filter((name) => name !== 'message')).toEqual(['prices', 'ads']);
+  expect([...new Set(readPage(page).lanes)]).toEqual(['prices', 'ads']);
   expect(page.match(/(?<=class="ln-plot-caption">)\d+ of [^<]*/g)).toEqual([
     '120 of 600 requests failed · latency up to 20 ms',
     '0 of 600 requests failed · latency up to 7 ms',
   ]);
-  expect(page).toMatch(/class="ln-rejection"><title>[^<]*the rates are missing/);
+  expect(page).toMatch(/120 × .*the rates are missing/s);
 });
 
-test('a warning that first appears shortly before a change is quoted with its lead', async () => {
+test('a warning beside a change is quoted with its time', async () => {
   const { summary, assumptions } = await interpret((isBad, request) => [
     ['front', 0, served(200, isBad ? 900 : 20)],
     request === 232 && ['front', 1, { level: 'warn', msg: 'the pool was resized', trace_id: undefined }],
   ]);
-  expect([summary, ...assumptions].join(' ')).toMatch(/2 s earlier, front first logged .*the pool was resized/);
+  expect([summary, ...assumptions].join(' ')).toMatch(/once at 2026-05-04 10:00:58 UTC: .*the pool was resized/);
 });
 
 test('a log that ends shortly before a change is named', async () => {
@@ -186,7 +188,7 @@ test('a log that ends shortly before a change is named', async () => {
     ['front', 0, served(isBad ? 500 : 200, 20)],
     request < 232 && ['cache', 1, { msg: 'hit', trace_id: undefined }],
   ]);
-  expect([summary, ...assumptions].join(' ')).toMatch(/2 s earlier, a log of cache ended/);
+  expect([summary, ...assumptions].join(' ')).toMatch(/At 2026-05-04 10:00:57 UTC, the log of cache ended/);
 });
 
 test('routes that differ only in a digit are counted apart', async () => {
@@ -198,11 +200,12 @@ test('routes that differ only in a digit are counted apart', async () => {
 });
 
 test('the totals count requests by status and other records by level', async () => {
-  const { summary } = await interpret((_, request) => [
+  const { summary, totals } = await interpret((_, request) => [
     ['front', 0, served(request === 300 ? 500 : 200, 5)],
     request % 100 === 0 && ['front', 1, { level: request === 0 ? 'error' : 'warn', msg: 'the cache is cold' }],
   ]);
-  expect(summary).toMatch(/^The logs have 606 records .* with 1 error, 5 warnings and 600 requests, of which 1 failed/);
+  expect(summary).toMatch(/^1 of 600 requests to front failed/);
+  expect(totals).toEqual({ records: 606, errors: 1, warnings: 5, errors_not_shown: 0 });
 });
 
 test('a field that was not read is named, and nothing is denied', async () => {
@@ -223,7 +226,8 @@ test('one line about a leader makes no cluster', async () => {
   const claim = `${at(0)} INFO org.apache.zookeeper.server.quorum.Leader - LEADING - LEADER ELECTION TOOK - 12 MS`;
   const { summary, leaders, coverage } = await call({
     paths: [write({ 'importer.log': [claim, ...lines].join('\n') })],
+    response_format: 'detailed',
   });
   expect({ leaders, recognized: coverage.recognized }).toEqual({ leaders: [], recognized: 1 });
-  expect(summary).toMatch(/^From .* importer logged the same error 30 times/);
+  expect(summary).toMatch(/The largest error is in importer, 30 times/);
 });

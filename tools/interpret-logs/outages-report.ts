@@ -123,16 +123,16 @@ function describeLoss({ outages, findings }: Interpretation): string {
   if (findings[0]?.dataRisk !== undefined) return '';
   const risk = findings.find(({ mode }) => severityOf(mode) === SEVERITY.dataLoss);
   if (risk === undefined) return 'the logs neither show nor rule out lost writes';
-  return `data may be at risk, because ${risk.certainty === 'possible' ? 'possibly ' : ''}${risk.cause}`;
+  return risk.certainty === 'possible' ? 'data may be at risk' : `data may be at risk, because ${risk.cause}`;
 }
 
 /** Dates the worst of several outages. */
 export function describeWorst({ outages, situation }: Interpretation): string | undefined {
   const [worst, second] = outages;
   if (worst === undefined || second === undefined) return undefined;
-  if (worst.basis !== 'failover') return `This is the worst of ${outages.length} outages.`;
+  if (worst.basis !== 'failover') return `this is the worst of ${outages.length} outages`;
   const length = describeLength([outageRecord(worst, situation)]);
-  return `The worst outage began at ${formatUtcTime(startOf(worst), situation)}${length && ` and lasted ${length}`}.`;
+  return `the worst outage began at ${formatUtcTime(startOf(worst), situation)}${length && ` and lasted ${length}`}`;
 }
 
 /** For a conclusion that names a cause other than the trigger. */

@@ -64,10 +64,9 @@ test.each([
   ['WARN raft: not part of stable configuration, aborting election', /not a voter/],
   ['INFO: My wal position exceeds maximum replication lag', /maximum_lag_on_failover.*manual failover loses/],
 ])('a message with several causes is uncertain, and keeps its safety check: %s', (line, expected) => {
-  const { summary, first, advice } = interpret(line);
+  const { first, advice } = interpret(line);
   expect([first?.certainty, advice]).toEqual(['possible', '']);
-  expect(summary).toMatch(expected);
-  expect(summary).not.toMatch(/\), or /);
+  expect(`${first?.root_cause} ${first?.would_decide}`).toMatch(expected);
 });
 
 test('a message that is normal while a cluster forms is no cause once a leader is elected', () => {
@@ -87,8 +86,8 @@ test.each([
   ['WARN The server appears to be unable to contact the other nodes in the cluster', 'INFO node startup completed'],
   ['WARN No host described in new configuration 2 maps to this node', 'INFO transition to SECONDARY from RECOVERING'],
 ])('a failure is no cause if a retry succeeds: %s', (failure, success) => {
-  expect(interpret(failure).first?.mode).not.toBe('insufficient_evidence');
-  expect(interpret(failure, success).first?.mode).toBe('insufficient_evidence');
+  expect(interpret(failure).first?.mode).toBeDefined();
+  expect(interpret(failure, success).first?.mode).toBeUndefined();
 });
 
 test('an attempt, an earlier success or a late success does not refute a failure', () => {
@@ -109,7 +108,7 @@ const MASTER_DOWN = [
 ] as const;
 
 test.each([
-  ['cache 10.1.1.7', 'insufficient_evidence'],
+  ['cache 10.1.1.7', undefined],
   ['queue 10.1.1.9', 'no_failover'],
 ])('an aborted failover of cache, followed by a failover of %s, is a %s', (master, mode) => {
   const { first } = interpretAt([
@@ -121,7 +120,7 @@ test.each([
 });
 
 test('a master that is reported down twice and never recovers is not a brief error', () => {
-  expect(interpretAt([...MASTER_DOWN, [363, '# +new-epoch 5']]).summary).toMatch(/lost contact with 10\.1\.1\.7/);
+  expect(interpretAt([...MASTER_DOWN, [363, '# +new-epoch 5']]).first?.mode).not.toBe('healthy');
 });
 
 test.each([
@@ -147,7 +146,7 @@ test.each([
   'WARN blk_update_request: I/O error, dev fd0, sector 0',
   'ERROR write /dev/stderr: input/output error',
 ])('an error that does not involve a member or its disk is no cause: %s', (line) => {
-  expect(interpret(line).first?.mode).toBe('insufficient_evidence');
+  expect(interpret(line).first?.mode).toBeUndefined();
 });
 
 test('the meaning of a key line agrees with the explained finding', () => {
@@ -162,13 +161,14 @@ test.each([
   'INFO core: vault is sealed',
   'INFO Cluster health status changed from [GREEN] to [RED]',
 ])('an excerpt with a leader is not healthy if it also has: %s', (line) => {
-  expect(interpret(ELECTED, line).first).toMatchObject({ mode: 'insufficient_evidence', evidence: [{ line: 2 }] });
+  expect(interpret(ELECTED, line).findings).toEqual([]);
 });
 
 test('a healthy excerpt names the lines that it lacks', () => {
-  expect(interpret(ELECTED).summary).toMatch(
-    /^No failure was recognized.* To rule one out, check the earlier lines of n1/,
-  );
+  expect(interpret(ELECTED).first).toMatchObject({
+    mode: 'healthy',
+    would_decide: expect.stringContaining('earlier lines of n1'),
+  });
 });
 
 test.each([
@@ -184,7 +184,7 @@ test.each([
   ['solr', 'WARN Client session timed out, have not heard from server in 9000ms'],
 ])('naming %s does not hide a product that runs with it: %s', (system, line) => {
   const { first } = interpretAt([[0, line]], system);
-  expect(first?.mode).not.toBe('insufficient_evidence');
+  expect(first?.mode).toBeDefined();
   expect(first).toEqual(interpret(line).first);
 });
 
@@ -214,8 +214,7 @@ test.each([
 
 test('a node that loses two peers at once does not blame one of them', () => {
   const lost = (seconds: number, peer: string) => [seconds, `ERROR ** Node mq@${peer} not responding **`] as const;
-  expect(interpretAt([lost(0, 'a'), lost(0, 'b')]).summary).toMatch(/lost contact with mq@a and mq@b/);
-  expect(interpretAt([lost(0, 'a'), lost(40, 'b')]).summary).not.toMatch(/mq@a and mq@b/);
+  expect(interpretAt([lost(0, 'a'), lost(0, 'b')]).findings).toEqual([]);
 });
 
 test('the receiver of a failed state transfer is not counted under two names', () => {
@@ -256,15 +255,15 @@ test('the error of a single client is a cause in an excerpt, but not in a whole 
   const error = 'WARN InvalidReceiveException: Invalid receive (size = 1195725856 larger than 104857600)';
   const routine = Array.from({ length: 100 }, () => 'INFO Rolled a log segment');
   expect(interpret(error).first?.mode).toBe('configuration_mistake');
-  expect(interpret(...routine, error).first?.mode).toBe('insufficient_evidence');
-  expect(interpret('INFO [KafkaServer id=1] started', error).first?.mode).toBe('insufficient_evidence');
+  expect(interpret(...routine, error).first?.mode).toBeUndefined();
+  expect(interpret('INFO [KafkaServer id=1] started', error).first?.mode).toBeUndefined();
 });
 
 test.each([
   'ERROR Fetcher replicaId=1 leaderId=2 failed to process a batch at 7 in its own log: offset mismatch',
   'ERROR The request named a different tenant, so its data was not written to the table',
 ])('keywords that do not form a phrase name no cause: %s', (line) => {
-  expect(interpret(line).first?.mode).toBe('insufficient_evidence');
+  expect(interpret(line).first?.mode).toBeUndefined();
 });
 
 test.each([
@@ -280,42 +279,43 @@ test.each([
 });
 
 test.each([0, 30])('a shutdown that is followed by crash recovery after %i s was not clean', (seconds) => {
-  const { summary } = interpretAt([
+  const { first } = interpretAt([
     [0, 'LOG: received smart shutdown request'],
     [seconds, 'LOG: starting PostgreSQL 16.1'],
     [seconds, 'LOG: database system was not properly shut down; automatic recovery in progress'],
     [seconds, 'LOG: database system is ready to accept connections'],
   ]);
-  expect(summary).toMatch(/recovered from an unclean shutdown/);
+  expect(first?.root_cause).toMatch(/recovered from an unclean shutdown/);
 });
 
 test.each([
   [1, false],
   [4, true],
 ])('%i clean restarts point to a supervisor: %s', (length, isLoop) => {
-  const { summary } = interpretAt(
+  const { first } = interpretAt(
     Array.from({ length }, (_, run) => [
       [run * 60, '# User requested shutdown...'] as const,
       [run * 60 + 10, '# Redis is starting'] as const,
     ]).flat(),
   );
-  expect(summary).toMatch(/shut down cleanly/);
-  expect(summary.includes('liveness probe')).toBe(isLoop);
+  expect(first?.root_cause).toMatch(/shut down cleanly/);
+  expect(first?.root_cause.includes('liveness probe')).toBe(isLoop);
 });
 
 test('an error just before a shutdown in an excerpt is not described as routine', () => {
   const { summary } = interpret('ERROR The slot name is too short', 'LOG: received fast shutdown request');
-  expect(summary).toMatch(/some errors are unexplained/);
+  expect(summary).toMatch(/^The logs have .*The slot name is too short.*was told to stop/);
 });
 
 const EXPLAINED_ROWS = LOG_FORMATS.flatMap(({ rows }) =>
   rows.flatMap(([, pattern, { explanation } = {}]) => (explanation === undefined ? [] : [{ pattern, explanation }])),
 );
 
-test('every explanation is the first finding for its message', () => {
-  const missed = EXPLAINED_ROWS.filter(({ pattern, explanation: { mode, cause } }) => {
+test('every explanation is the first finding for its message, or else its meaning', () => {
+  const missed = EXPLAINED_ROWS.filter(({ pattern, explanation: { mode, cause, replaces } }) => {
     const line = sampleMessage(pattern, mode);
-    return !interpret(...Array.from({ length: 6 }, () => `WARN ${line}`)).first?.root_cause.includes(cause);
+    const { first, lines } = interpret(...Array.from({ length: 6 }, () => `WARN ${line}`));
+    return !([mode, replaces].includes('symptom') ? lines[0]?.means : first?.root_cause)?.includes(cause);
   });
   expect(missed.map(({ pattern }) => pattern)).toEqual([]);
 });
@@ -329,8 +329,8 @@ test('request timeouts alone are not read as a partition', () => {
     ],
     'etcd',
   );
-  expect(first?.mode).toBe('insufficient_evidence');
-  expect(summary).toContain('stopped or unreachable peers');
+  expect(first?.mode).toBeUndefined();
+  expect(summary).toMatch(/2 times .*request timed out/);
 });
 
 test.each([
@@ -351,7 +351,7 @@ test('a truncated AOF is reported although Redis then starts', () => {
 
 test.each([
   ['/v3/kv/txn', 'dcs_unavailable'],
-  ['/patroni', 'insufficient_evidence'],
+  ['/patroni', undefined],
 ])('a request of Patroni to %s that timed out means %s', (path, mode) => {
   const retry = `WARNING: Retrying (Retry(total=1)) after connection broken by 'ReadTimeoutError("Read timed out.")': ${path}`;
   expect(interpretAt([[0, retry]], 'patroni').first?.mode).toBe(mode);
@@ -382,5 +382,5 @@ test('a leader that starts its database read-only is not healthy', () => {
     [0, 'INFO: starting as readonly because i had the session lock'],
     [10, 'INFO: Lock owner: pg1; I am pg1'],
   ]);
-  expect(first?.mode).toBe('insufficient_evidence');
+  expect(first?.mode).toBeUndefined();
 });

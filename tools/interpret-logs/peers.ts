@@ -1,76 +1,41 @@
-/** Joins the warnings and errors that name one peer, because they show who failed, and not only who complained. */
-import type { RankedBurst } from '../../src/engines/logs/cluster/rank-bursts.ts';
+/** Joins the errors that name one peer, because they show who failed, and not only who complained. */
+
+import type { ErrorGroup } from '../../src/engines/logs/measure/errors.ts';
+import { sampleOf } from '../../src/engines/logs/measure/sorted-lines.ts';
 import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { ONE_INCIDENT_MS } from '../../src/engines/logs/model/thresholds.ts';
-import { type DigestRow, isMessageRow } from '../../src/engines/logs/report/digest.ts';
-import type { RecordTable } from '../../src/engines/logs/table/record-table.ts';
+import type { Span } from '../../src/engines/logs/model/time-index.ts';
+import type { DigestRow, ErrorRow } from '../../src/engines/logs/report/digest.ts';
 import type { Quotes } from './excerpts.ts';
 
-export interface PeerErrors {
-  readonly peer: string;
-  /** Most relevant first. */
-  readonly bursts: readonly RankedBurst[];
-}
-
-export interface JoinedRows {
-  readonly rows: readonly DigestRow[];
-  /** By the head of the row. */
-  readonly peers: ReadonlyMap<unknown, PeerErrors>;
-}
-
-const BURSTS_PER_ROW = 7;
+const ROWS_MAX = 25;
 const SAMPLE_LINES = 4;
 
-function candidatesOf(row: DigestRow): readonly RankedBurst[] {
-  const bursts = isMessageRow(row) ? [row.head, ...row.others] : [];
-  return bursts
-    .slice(0, BURSTS_PER_ROW)
-    .filter(({ message, trend, maintenance }) => message.level > 0 && trend !== 'paused' && maintenance === undefined);
-}
-
-function sampleOf(burst: RankedBurst): readonly CitedLine[] {
-  return [...burst.sample(SAMPLE_LINES), burst.last];
+function candidatesOf(rows: readonly DigestRow[]): readonly ErrorRow[] {
+  return rows.filter((row): row is ErrorRow => row.kind === 'error').slice(0, ROWS_MAX);
 }
 
 export function linesOfPeers(rows: readonly DigestRow[]): readonly CitedLine[] {
-  return rows.flatMap(candidatesOf).flatMap(sampleOf);
+  return candidatesOf(rows).flatMap(({ head }) => sampleOf(head, SAMPLE_LINES));
 }
 
-/** A row takes the later rows of its peer and its period. A message whose sampled lines differ in their peer has none. */
-export function joinByPeer(all: readonly DigestRow[], quotes: Quotes): JoinedRows {
-  const peerOf = (burst: RankedBurst): string | undefined => {
-    const named = new Set(sampleOf(burst).map(quotes.peerOf));
-    return named.size === 1 ? [...named][0] : undefined;
-  };
-  const peers = new Map<RankedBurst, PeerErrors>();
-  const rows: DigestRow[] = [];
-  for (const row of all) {
-    const [head, ...others] = candidatesOf(row);
-    const peer = isMessageRow(row) && head === row.head ? peerOf(head) : undefined;
-    if (head === undefined || peer === undefined) {
-      rows.push(row);
-      continue;
-    }
-    const bursts = [head, ...others.filter((other) => peerOf(other) === peer)];
-    const earlier = rows
-      .filter(isMessageRow)
-      .find((each) => peers.get(each.head)?.peer === peer && isNear(each.head, head));
-    // A row that also has other trouble stays, so that no error is hidden.
-    if (earlier === undefined || bursts.length <= others.length) {
-      peers.set(head, { peer, bursts });
-      rows.push(row);
-    } else {
-      peers.set(earlier.head, { peer, bursts: [...(peers.get(earlier.head)?.bursts ?? []), ...bursts] });
-      rows[rows.indexOf(earlier)] = { ...earlier, others: [...earlier.others, ...bursts] };
-    }
+export type JoinedRow = DigestRow & { readonly peer?: string | undefined };
+
+/** A row takes the later rows of its peer and its period. An error whose sampled lines differ in their peer has none. */
+export function joinByPeer(all: readonly DigestRow[], quotes: Quotes): readonly JoinedRow[] {
+  const rows = new Map<DigestRow, JoinedRow>(all.map((row) => [row, row]));
+  const named: (ErrorRow & { readonly peer: string; readonly others: ErrorGroup[] })[] = [];
+  for (const row of candidatesOf(all)) {
+    const [peer, ...otherPeers] = new Set(sampleOf(row.head, SAMPLE_LINES).map(quotes.peerOf));
+    if (peer === undefined || otherPeers.length > 0) continue;
+    const earlier = named.find((each) => each.peer === peer && areNear(each.head, row.head));
+    earlier?.others.push(row.head, ...row.others);
+    if (earlier !== undefined) rows.delete(row);
+    else rows.set(row, named[named.push({ ...row, peer, others: [...row.others] }) - 1] as JoinedRow);
   }
-  return { rows, peers };
+  return [...rows.values()];
 }
 
-export function servicesOf({ bursts }: PeerErrors, table: RecordTable): readonly string[] {
-  return [...new Set(bursts.flatMap(({ nodes }) => nodes.map((node) => table.serviceNameOf(node))))];
-}
-
-function isNear(one: RankedBurst, other: RankedBurst): boolean {
+export function areNear(one: Span, other: Span): boolean {
   return one.fromMs < other.untilMs + ONE_INCIDENT_MS && other.fromMs < one.untilMs + ONE_INCIDENT_MS;
 }

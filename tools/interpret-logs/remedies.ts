@@ -1,7 +1,4 @@
-/**
- * Selects the first action for a finding, in one sentence. Uncertain findings get one too, so every remedy is a check,
- * or puts a backup or a check before any step that can lose data.
- */
+/** Selects the first action for an established fault, in one sentence. A check or a backup precedes any step that can lose data. */
 
 import type { Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
 import { hasHealed } from '../../src/engines/logs/cluster/detectors/split-brain.ts';
@@ -16,17 +13,14 @@ import { formatsOf } from './advice.ts';
 /** Imperative sentences without a final period. */
 interface Remedy {
   readonly action: string;
-  /** The evidence that the action consists of checking. */
-  readonly checks?: string | undefined;
   /** The action against the trigger, if lost writes must be handled first. */
   readonly afterward?: string;
 }
 
 /** Prefers the remedy of the message, then that of its product, then that of its event kind or failure mode. */
-export function remedyFor(finding: Diagnosis, situation: Situation): Remedy {
-  const { mode, basis, evidence, confirmWith, isInjected, outage } = finding;
+export function remedyFor(finding: Diagnosis, situation: Situation): Remedy | undefined {
+  const { mode, basis, evidence, isInjected, outage } = finding;
   const [line] = evidence;
-  const check = (checks: string | undefined): Remedy => ({ action: `Check ${checks}`, checks });
   if (isInjected) return { action: 'Check that the cluster recovered after the test removed this fault' };
   if (hasHealed(finding)) return { action: BY_MODE.data_loss_risk };
   if (outage?.trigger !== undefined) return outageRemedy(outage, outage.trigger, situation);
@@ -34,17 +28,17 @@ export function remedyFor(finding: Diagnosis, situation: Situation): Remedy {
     return { action: "Check that replica's disk and CPU, and its network path to the leader" };
   if (outage?.basis === 'failover' && outage.opening?.isAboutPeer !== false && mode !== 'quorum_loss')
     return { action: BY_MODE.leader_starvation_or_network };
-  if (mode === 'insufficient_evidence' && line === undefined) return check(confirmWith);
   const event = line !== undefined && isEvent(line) && basis !== 'logs' ? line : undefined;
   const { explanation } = event?.details ?? {};
   if (explanation?.mode === mode || explanation?.preventsStartup) {
-    if (explanation.safetyCheck !== undefined) return check(explanation.safetyCheck);
+    if (explanation.safetyCheck !== undefined) return { action: `Check ${explanation.safetyCheck}` };
     if (explanation.remedy !== undefined) return { action: explanation.remedy };
   }
-  return { action: generalAction(finding, event, situation) };
+  const action = generalAction(finding, event, situation);
+  return action === undefined ? undefined : { action };
 }
 
-function generalAction(finding: Diagnosis, event: IncidentEvent | undefined, situation: Situation): string {
+function generalAction(finding: Diagnosis, event: IncidentEvent | undefined, situation: Situation): string | undefined {
   const { mode } = finding;
   const own = formatsOf(finding, situation).flatMap(({ remedies = {} }) => Object.entries(remedies));
   const remedies = new Map([...Object.entries(BY_EVENT), ...own]);
@@ -52,7 +46,8 @@ function generalAction(finding: Diagnosis, event: IncidentEvent | undefined, sit
   if (specific !== undefined) return specific;
   if (mode === 'node_crash' && event !== undefined && isFatal(event))
     return 'Fix the error in that line, and then start the server with its data';
-  return BY_MODE[mode === 'node_crash' && event?.type === 'member_unreachable' ? 'network_partition' : mode];
+  const byMode: Partial<Record<FailureMode, string>> = BY_MODE;
+  return byMode[mode === 'node_crash' && event?.type === 'member_unreachable' ? 'network_partition' : mode];
 }
 
 function outageRemedy({ system, loss }: LoggedOutage, trigger: OutageTrigger, { formats }: Situation): Remedy {
@@ -84,7 +79,7 @@ const BY_EVENT: Readonly<Record<string, string>> = {
 const FIND_EXIT_REASON = "Check the failed node's last lines, supervisor and kernel log, and that it has rejoined";
 const CHECK_CLOCKS = 'Check that every node synchronizes its clock with the same time sources';
 
-const BY_MODE: Readonly<Record<FailureMode, string>> = {
+const BY_MODE = {
   node_crash_leader_failover: FIND_EXIT_REASON,
   node_crash: FIND_EXIT_REASON,
   quorum_loss:
@@ -118,17 +113,12 @@ const BY_MODE: Readonly<Record<FailureMode, string>> = {
   timestamp_oracle_fallback: CHECK_CLOCKS,
   deadlock: 'Retry the aborted transaction, and make the transactions take their locks in the same order',
   overload: 'Check the load, CPU and disk latency of that node, and any limit that the line names',
-  requests_refused: 'Check the limit, permission or resource that the line names, and what changed just before it',
   resource_alarm: 'Free the resource that the line names, or raise its limit',
   disk_full_quota: "Add space or raise the quota, and do not delete the server's data or write-ahead log by hand",
   dns_failure: 'Check that the name resolves from this node, and that the node with that name is running',
   auth_failure: 'Compare the credentials, certificates and security settings of both ends',
   leader_starvation_or_network: "Check the leader's CPU, disk latency and network at that time",
-  leadership_transfer: 'If nobody planned the transfer, check which operator or tool requested it',
-  planned_restart: 'If nobody planned the shutdown, check which supervisor or health check stopped the server',
-  healthy: 'No action is needed',
-  insufficient_evidence: 'Start with that line, and read the logs of the other nodes for the same time',
-};
+} satisfies Partial<Record<FailureMode, string>>;
 
 const BY_TRIGGER: Readonly<Record<OutageTrigger, string>> = {
   crash: FIND_EXIT_REASON,

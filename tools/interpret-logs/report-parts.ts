@@ -1,12 +1,14 @@
 /** Words the parts of a report that follow its summary. The terminal and the page show them in this order. */
+
 import { plural } from '../../src/kernel/format.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import type { IncidentPart, PartItem } from '../../src/render/diagrams/incident-page.ts';
+import { errorsIn } from './digest-report.ts';
 import type { LogReport } from './schema.ts';
 
 type Report = Pick<
   LogReport,
-  'digest' | 'digest_omits' | 'findings' | 'outages' | 'timeline' | 'timeline_omits' | 'episodes'
+  'digest' | 'totals' | 'findings' | 'outages' | 'timeline' | 'timeline_omits' | 'episodes'
 >;
 type Row = NonNullable<LogReport['digest']>[number];
 type Citation = LogReport['findings'][number]['evidence'][number];
@@ -16,18 +18,16 @@ export function reportParts(report: Report, rowsMax = Number.POSITIVE_INFINITY):
   const { findings, outages = [], digest = [], timeline, episodes } = report;
   const [first, ...others] = findings;
   const rows = digest.filter(({ rank }) => rank <= rowsMax);
-  const dropped = digest.filter(({ rank }) => rank > rowsMax).flatMap((row) => [row, ...(row.also ?? [])]);
-  const left = (report.digest_omits ?? 0) + dropped.length;
-  // Without a cause, the evidence would repeat the changes.
-  const evidence = first?.mode === 'insufficient_evidence' && rows.length > 0 ? [] : (first?.evidence ?? []);
+  const left = (report.totals?.errors ?? 0) - errorsIn(rows);
+  const evidence = first?.evidence ?? [];
   const parts: IncidentPart[] = [
     { heading: 'Do now', style: 'steps', items: itemsOf(first?.recovery), isEssential: true },
     {
-      heading: 'Changes',
+      heading: 'Totals',
       style: 'quotations',
       items: [
         ...rows.map(digestItem),
-        ...(left === 0 ? [] : [{ label: `not shown: ${plural(left, 'group')}`, lines: [] }]),
+        ...(left === 0 ? [] : [{ label: `not shown: ${plural(left, 'error')}`, lines: [] }]),
       ],
       isEssential: true,
     },
@@ -70,12 +70,16 @@ function digestItem(row: Row): PartItem {
   const { trend, first, last, ongoing, nodes, at, excerpt, continuation, dominant, also = [] } = row;
   const times = [first, ongoing ? 'the end' : last].filter(Boolean).join(' to ');
   const writers = nodes.length > NODES_MAX ? `${nodes.length} sources of ${row.service}` : nodes.join(' ');
-  const facts = [trend === 'paused' ? trend : `${trend}, ${describeCount(row)}`, writers || row.service, at].filter(
-    Boolean,
-  );
+  const place = row.log_time === undefined ? at : `${at} (${row.log_time} in the log)`;
+  const facts = [trend.replace('_loop', ' loop'), describeCount(row), writers || row.service, place].filter(Boolean);
   const lines = [
     excerpt,
     continuation,
+    row.course && `course ${row.course.join(' ')}`,
+    row.changes?.join(', '),
+    row.periods
+      ?.map((each) => `${each.count} of ${each.of} from ${each.first} to ${each.last ?? each.first}`)
+      .join(', '),
     row.after && `after ${row.after}`,
     row.median_ms === undefined ? '' : `median ${row.median_ms} ms, usually ${row.usual_ms ?? '?'} ms`,
     row.value === undefined ? '' : `${row.value}, usually ${row.usual}`,
@@ -85,11 +89,14 @@ function digestItem(row: Row): PartItem {
     row.only && `separated by ${row.only}`,
     row.version && `version ${row.version}`,
     row.peer && `peer ${row.peer}`,
-    row.also_in && `also in ${row.also_in.join(', ')}`,
+    row.also_in && also.length === 0 && `also in ${row.also_in.join(', ')}`,
     row.first_in_traces &&
       `the first error in ${row.first_in_traces.count} of ${plural(row.first_in_traces.of, 'trace')}`,
-    dominant && `mostly ${dominant}`,
-    ...also.map((each) => `also ${countPrefix(each)}${each.excerpt}`),
+    dominant && `most often ${dominant}`,
+    ...also.map(
+      (each) =>
+        `also ${plural(each.count, 'time')}${each.service ? ` in ${each.service}` : ''}${each.excerpt ? `: ${each.excerpt}` : ''}`,
+    ),
   ];
   return { label: `${times} ${facts.join(', ')}`.trimStart(), lines: lines.flatMap((line) => line || []) };
 }
@@ -110,9 +117,9 @@ const UNITS: Readonly<Record<string, string>> = {
   silent: 'source',
 };
 
-function describeCount({ trend, count, of, baseline, trace }: Row): string {
-  const unit =
-    trend === 'silent' && trace !== undefined ? 'span' : (UNITS[trend] ?? (of === undefined ? 'line' : 'record'));
+function describeCount({ trend, level, count, of, baseline, trace, changes }: Row): string {
+  const ofRecords = level === undefined ? 'record' : level === 'warn' ? 'warning' : 'error';
+  const unit = trend === 'silent' && trace !== undefined ? 'span' : changes ? 'record' : (UNITS[trend] ?? ofRecords);
   if (of === undefined) return plural(count, unit);
   return `${count} of ${plural(of, unit)}${baseline === undefined ? '' : ` (otherwise ${baseline.count} of ${baseline.of})`}`;
 }

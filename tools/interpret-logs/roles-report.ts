@@ -2,17 +2,19 @@
 
 import { FROM_PATTERN } from '../../src/engines/logs/decode/line-fields.ts';
 import { assignedRolesOf } from '../../src/engines/logs/input/assigned-roles.ts';
+import type { RecordTotals } from '../../src/engines/logs/measure/errors.ts';
 import { ROLES, type Role } from '../../src/engines/logs/syntax/field-names.ts';
 import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import { type Additions, minor } from '../../src/kernel/answer.ts';
 import { formatList } from '../../src/kernel/format.ts';
+import type { Text } from '../../src/kernel/text.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import { shorten } from './query/line-text.ts';
 import type { LogRequest } from './schema.ts';
 
 type Origins = SourceLog['origins'];
 
-const NONE = '(none)';
+const NO_FIELD = '(none)';
 const FIELDS_MAX = 4;
 const NAME_LENGTH_MAX = 60;
 /** Most logs have no requests, so the absence of the other roles says nothing. */
@@ -23,7 +25,7 @@ export function rolesField(origins: Origins, sources: number): Record<string, st
   const entries = ROLES.flatMap((role) => {
     const fields = [...(origins.get(role) ?? [])].map((name) => shorten(name, NAME_LENGTH_MAX));
     const listed = [...fields.slice(0, FIELDS_MAX), ...(fields.length > FIELDS_MAX ? ['…'] : [])].join(', ');
-    const value = listed || (fallbacks[role] ?? (EXPECTED.includes(role) ? NONE : undefined));
+    const value = listed || (fallbacks[role] ?? (EXPECTED.includes(role) ? NO_FIELD : undefined));
     return value === undefined ? [] : [[role, value] as const];
   });
   return Object.fromEntries(entries);
@@ -31,7 +33,7 @@ export function rolesField(origins: Origins, sources: number): Record<string, st
 
 export function missingRoles(origins: Origins, sources: number): readonly Role[] {
   const roles = rolesField(origins, sources);
-  return EXPECTED.filter((role) => role !== 'time' && roles[role] === NONE);
+  return EXPECTED.filter((role) => role !== 'time' && roles[role] === NO_FIELD);
 }
 
 export function roleNotes(input: LogRequest, origins: Origins, sources: number): Additions {
@@ -54,4 +56,25 @@ export function unusedRoleNotes(input: LogRequest, origins: Origins): NonNullabl
     ),
     isUnmatched ? text`${arg('roles.pattern')} had no effect, because it matches no line.` : '',
   ];
+}
+
+/** A log in which fewer records name a route is no log of requests. */
+const ROUTED_SHARE_MIN = 0.1;
+
+/** A failure can hide in each of these fields. */
+export function describeMissingRoles(origins: Origins, { records, routed }: RecordTotals): Text {
+  const expected =
+    routed > ROUTED_SHARE_MIN * records ? (['status', 'duration', 'level'] as const) : (['level'] as const);
+  const missing = expected.filter((role) => !origins.has(role) && !(role === 'level' && origins.has('status')));
+  const [first] = missing;
+  if (first === undefined || records === 0) return '';
+  const hidden = missing.map(
+    (role) => ({ status: 'failed requests', duration: 'slow requests', level: 'errors' })[role],
+  );
+  return text`No ${formatList(missing, 'or')} was read, so ${formatList(hidden)} were not counted. Name its field with ${arg('roles', { [first]: 'FIELD' })}, or its place with ${arg('roles', { pattern: `TEXT(?<${first}>\\w+)` })}.`;
+}
+
+/** Many logs have no traces, and the file names the service of a single log. */
+export function lacksRole(roles: Readonly<Record<string, string>>): boolean {
+  return Object.entries(roles).some(([role, field]) => field === NO_FIELD && role !== 'trace' && role !== 'service');
 }

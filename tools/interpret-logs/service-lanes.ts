@@ -1,11 +1,11 @@
-/** Collects the data of the page's lanes: the requests of each service over time, its starts, and its new errors. */
+/** Collects the data of the page's lanes: the requests of each service over time, and its changes of state. */
 
 import { isRequest } from '../../src/engines/logs/measure/requests.ts';
 import type { Period } from '../../src/engines/logs/model/period.ts';
-import { isMessageRow } from '../../src/engines/logs/report/digest.ts';
+import type { DigestRow } from '../../src/engines/logs/report/digest.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
+import { present } from '../../src/kernel/answer.ts';
 import type { ServiceLane } from '../../src/render/diagrams/incident-data.ts';
-import type { Quotes } from './excerpts.ts';
 
 export const LANE_BINS = 120;
 export const LANES_MAX = 30;
@@ -42,40 +42,58 @@ export class RequestBins {
   }
 }
 
-/** Services with marks come first. Returns no lanes if no service logs its requests. */
+const MARKS_MAX = 200;
+
+/** The services with failed requests come first, and then each in the order of its first row. */
 export function serviceLanesOf(
-  { measurements, digest }: Interpretation,
+  { measurements: { table }, digest }: Interpretation,
   period: Period,
-  quotes: Quotes,
 ): readonly ServiceLane[] {
-  const { table, changes } = measurements;
-  if (!table.hasRequests) return [];
-  const requests = table.services.map(() => new RequestBins(period));
-  table.scan((record) => {
-    if (isRequest(record)) requests[record.service]?.add(record.timeMs, record.status >= 500, record.durationMs);
-  });
-  const errors = digest
-    .filter(isMessageRow)
-    .filter(({ head }) => head.isAlarming && head.trend !== 'steady' && head.message.level >= 2);
-  const lanes = table.services.map((name, service) => ({
-    name,
-    bins: requests[service]?.finish() ?? [],
-    series: [],
-    marks: [
-      ...changes
-        .filter((change) => change.trend === 'started' && change.service === name)
-        .map(({ fromMs: atMs, version }) => ({
-          kind: 'start' as const,
-          atMs,
-          text: version === undefined ? 'a new source' : `version ${version}`,
-        })),
-      ...errors
-        .filter(({ head }) => table.serviceOfNode[head.node] === service)
-        .map(({ head }) => ({ kind: 'error' as const, atMs: head.fromMs, text: quotes.messageOf(head) })),
-    ],
-  }));
-  return lanes
-    .filter(({ bins, marks }) => marks.length > 0 || bins.some(({ requests }) => requests > 0))
-    .sort((a, b) => Math.sign(b.marks.length) - Math.sign(a.marks.length))
+  const requests = new Map(table.services.map((name) => [name, new RequestBins(period)]));
+  if (table.hasRequests)
+    table.scan((record) => {
+      if (isRequest(record))
+        requests
+          .get(table.services[record.service] as string)
+          ?.add(record.timeMs, record.status >= 500, record.durationMs);
+    });
+  const hasFailed = ({ failed }: { readonly failed: number }): boolean => failed > 0;
+  const byService = Map.groupBy(
+    digest.rows.filter(({ kind }) => kind !== 'startup'),
+    serviceOfRow,
+  );
+  return [...new Set([...byService.keys(), ...table.services])]
+    .map((name) => ({
+      name,
+      bins: requests.get(name)?.finish() ?? [],
+      series: [],
+      marks: (byService.get(name) ?? []).flatMap(marksOf).slice(0, MARKS_MAX),
+    }))
+    .filter(({ name, bins }) => byService.has(name) || bins.some((bin) => bin.requests > 0))
+    .sort((a, b) => Number(b.bins.some(hasFailed)) - Number(a.bins.some(hasFailed)))
     .slice(0, LANES_MAX);
+}
+
+function serviceOfRow(row: DigestRow): string {
+  return (
+    row.kind === 'requests'
+      ? row.total
+      : row.kind === 'state'
+        ? row.history
+        : row.kind === 'change'
+          ? row.change
+          : row.head
+  ).service;
+}
+
+function marksOf(row: DigestRow): ServiceLane['marks'] {
+  if (row.kind === 'state')
+    return row.history.changes.map(({ kind, subject, detail, line }) => ({
+      kind: /^(?:start|up|joined|elected)/.test(kind) ? 'start' : 'stop',
+      atMs: line.timeMs,
+      text: present([subject, kind, detail]).join(' '),
+    }));
+  if (row.kind !== 'change' || row.change.trend !== 'started') return [];
+  const { fromMs: atMs, version } = row.change;
+  return [{ kind: 'start', atMs, text: version === undefined ? 'a new source' : `version ${version}` }];
 }

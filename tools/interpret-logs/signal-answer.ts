@@ -1,4 +1,5 @@
 /** Words the changes of spans and metrics for the summary, and says what the exports could not have shown. */
+
 import { formatSpan } from '../../src/engines/logs/cluster/detectors/wording.ts';
 import { quantile } from '../../src/engines/logs/measure/compare.ts';
 import { areNear, type SignalMeasurements } from '../../src/engines/logs/measure/signals/measure-signals.ts';
@@ -6,20 +7,27 @@ import { SAMPLES_MIN, type SeriesChange } from '../../src/engines/logs/measure/s
 import type { SpanChange } from '../../src/engines/logs/measure/signals/span-changes.ts';
 import { criticalPathOf, longestRootOf } from '../../src/engines/logs/measure/signals/trace-paths.ts';
 import { hasFailed, requestedService, type Spans } from '../../src/engines/logs/table/signals/link-spans.ts';
-import { type Additions, minor } from '../../src/kernel/answer.ts';
+import { type Additions, minor, present } from '../../src/kernel/answer.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
 import { args, joinText, quote, type Text, text } from '../../src/kernel/text.ts';
 import { formatShare, nameIn } from './change-report.ts';
 import { formatMoment } from './query/line-text.ts';
+import { describeFurther, furtherIncidents } from './requests-answer.ts';
 import { describeSpan, describeValues, metricNameOf } from './signal-report.ts';
 import { describeLead, describePeriod } from './times.ts';
 
-/** Returns the sentences about the impact and the origin, or undefined if nothing changed significantly. */
-export function describeSignals(measured: SignalMeasurements): Text | undefined {
+/** Returns undefined if nothing changed significantly. `hasFailures` says that the logs already give the failed requests. */
+export function describeSignals(measured: SignalMeasurements, hasFailures: boolean): Text | undefined {
   const { impact, spanOrigin, seriesOrigin, origin, signals } = measured;
   const metric = seriesOrigin?.changes[0];
-  const changes = [...new Set([impact, spanOrigin, metric])].filter((each) => each !== undefined);
+  const changes = [...new Set([impact, spanOrigin, metric])]
+    .filter((each) => each !== undefined)
+    .filter(({ trend }) => trend !== 'failed' || !hasFailures);
+  const further = furtherIncidents(
+    present([impact, spanOrigin]),
+    measured.spanChanges.filter(({ isSignificant }) => isSignificant),
+  );
   const [lead] = changes;
   if (lead === undefined) return undefined;
   const sentences = changes.map((change, index): Text => {
@@ -28,7 +36,11 @@ export function describeSignals(measured: SignalMeasurements): Text | undefined 
     return text`${when}, ${'series' in change ? describeMetric(change) : describeSpans(change, signals.spans)}.`;
   });
   const isCaller = origin !== undefined && origin === spanOrigin?.caller && origin !== seriesOrigin?.service;
-  return joinText([...sentences, isCaller ? `Other calls from or to ${nameIn(origin)} were slow too.` : undefined]);
+  return joinText([
+    ...sentences,
+    isCaller ? `Other calls from or to ${nameIn(origin)} were slow too.` : undefined,
+    describeFurther(further, { writers: [] }),
+  ]);
 }
 
 function describeMetric(change: SeriesChange): Text {

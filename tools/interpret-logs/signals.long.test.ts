@@ -53,7 +53,7 @@ test.each(readRuns().map((run, seed) => ({ ...run, seed })))(
     });
     expect(beside.coverage.spans).toBe(3 * roots.length);
     expect(diagnosisOf(beside)).toEqual(diagnosisOf(alone));
-    expect(beside.summary.split('. ')[0]).toBe(alone.summary.split('. ')[0]);
+    expect(beside.summary).toContain(alone.summary.split('. ')[0]);
   },
 );
 

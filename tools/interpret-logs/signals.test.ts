@@ -66,7 +66,7 @@ describe('spans', () => {
     expect(summary).toMatch(FAILED);
     expect([origin, coverage.spans, coverage.lines]).toEqual(['payment', 120, 0]);
     expect(outages).toMatchObject([{ requests: { service: 'checkout', failed: 16, of: 16 } }]);
-    expect(findings.map(({ mode }) => mode)).toEqual(['requests_refused']);
+    expect(findings).toEqual([]);
   });
 
   test("Zipkin's v1 format is named as not analyzed", async () => {
@@ -95,7 +95,7 @@ describe('spans', () => {
     });
     for (const text of [`${logs}\n${OTLP}`, `${OTLP}${logs}\n`]) {
       const { summary, coverage } = await ofText(text + recordedExport('otlp-metrics.jsonl'));
-      expect(summary).toMatch(/first in payment.*of payment rose.*1 record .*card refused/);
+      expect(summary).toMatch(/first in payment.*of payment rose.*once at .*card refused/);
       expect(coverage).toMatchObject({ spans: 120, series: 4 });
     }
   });
@@ -132,7 +132,7 @@ describe('spans', () => {
     expect(summary).toMatch(
       /^The exports cover 7 min, and have 1,200 spans in 400 traces, with 800 requests, of which 0 failed\..*cannot show/,
     );
-    expect([origin, digest, findings[0]?.mode]).toEqual([undefined, [], 'insufficient_evidence']);
+    expect([origin, digest, findings[0]?.mode]).toEqual([undefined, [], undefined]);
   });
 
   test('a single trace gets its critical path, which skips a shorter parallel call', async () => {
@@ -294,7 +294,7 @@ describe('metrics', () => {
     expect(summary).toMatch(
       /^From 2027-01-05 10:04:00 UTC until the exports end, the metric ".*" of payment rose from 0\.0\d+ to [01]/,
     );
-    expect([origin, outages, findings[0]?.mode]).toEqual(['payment', undefined, 'insufficient_evidence']);
+    expect([origin, outages, findings[0]?.mode]).toEqual(['payment', undefined, undefined]);
   });
 
   test('a rate has the name of its file, and its low first values are no change', async () => {

@@ -8,6 +8,7 @@ import type { NodeFault } from '../../src/engines/logs/cluster/analysis/node-fau
 import type { Finding, Situation } from '../../src/engines/logs/cluster/detectors/finding.ts';
 import { formatNodes, formatSpan } from '../../src/engines/logs/cluster/detectors/wording.ts';
 import type { EventType } from '../../src/engines/logs/model/event.ts';
+import { isFatal } from '../../src/engines/logs/model/event.ts';
 import { DEDUPLICATION_MS, TIMELINE_DURATION_MIN_MS } from '../../src/engines/logs/model/thresholds.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timeline/incident.ts';
 import { formatTimeOfDay } from '../../src/kernel/calendar.ts';
@@ -72,7 +73,7 @@ export function buildTimeline(incident: Situation): readonly TimelineEntry[] {
       leadership,
     })),
     ...faults.map((each) => ({
-      fromMs: isPlainStart(each) ? each.untilMs : each.fromMs,
+      fromMs: isPlainStart(each) ? each.untilMs : endOfRun(each),
       text: describeFault(each, incident),
     })),
     ...otherEvents(incident),
@@ -114,13 +115,26 @@ function isPlainStart(fault: NodeFault): boolean {
   return kind === 'crash' && evidence.every(({ type, node }) => type === 'process_started' && node === fault.node);
 }
 
+function ownEndOf({ node, evidence: [first] }: NodeFault): IncidentEvent | undefined {
+  return first?.node === node && first.about === node && (first.type === 'shutdown_requested' || isFatal(first))
+    ? first
+    : undefined;
+}
+
+/** The line of a stop or a crash dates it better than the silence after it. */
+function endOfRun(fault: NodeFault): number {
+  return Math.min(fault.fromMs, ownEndOf(fault)?.timeMs ?? fault.fromMs);
+}
+
 /** Describes a fault. A crash is timed by the node's last line or, if the node was idle, by its peers' reports. */
 export function describeFault(fault: NodeFault, { names, writers }: Incident): string {
-  const { kind, node, fromMs, untilMs, apart } = fault;
+  const { kind, node, untilMs, apart } = fault;
   const name = names.names[node] ?? 'a node';
   const hasLog = node < writers.length;
-  const length = untilMs - fromMs;
-  const recovery = Number.isFinite(length) ? `back after ${formatSpan(length)}` : 'not back by the end of the logs';
+  const length = untilMs - endOfRun(fault);
+  const recovery = Number.isFinite(length)
+    ? `started again ${length > 0 ? `after ${formatSpan(length)}` : 'at once'}`
+    : 'not back by the end of the logs';
   const duration =
     length < TIMELINE_DURATION_MIN_MS
       ? ''
@@ -131,8 +145,10 @@ export function describeFault(fault: NodeFault, { names, writers }: Incident): s
     case 'crash':
       if (isPlainStart(fault)) return `${name} started; no shutdown was recognized before`;
       if (fault.lastLineMs !== undefined) return `${name} died: its peers lost it; ${recovery}`;
+      if (ownEndOf(fault) !== undefined) return `${name} logged a crash; ${recovery}`;
       return hasLog ? `${name} logged its last line before it died; ${recovery}` : `${name} was down${duration}`;
     case 'stop':
+      if (fault.isRemoved) return `${name} was removed`;
       return hasLog ? `${name} ${fault.isUnlogged ? 'went down' : 'was stopped'}; ${recovery}` : `${name} was stopped`;
     case 'pause':
       return `${name} paused${fault.lastLineMs === undefined ? duration.replace('for', 'for up to') : duration}`;

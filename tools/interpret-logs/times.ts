@@ -4,6 +4,7 @@ import type { Span } from '../../src/engines/logs/model/time-index.ts';
 import type { Incident, LogSpan } from '../../src/engines/logs/table/timeline/incident.ts';
 import { UNDATED_MS } from '../../src/engines/logs/table/timeline/log-times.ts';
 import { formatTimeOfDay, formatTimestamp } from '../../src/kernel/calendar.ts';
+import { capitalize } from '../../src/kernel/format.ts';
 
 /** Formats `2026-11-22T10:20:57.255Z`, or `--11-22T10:20:57.255Z` (ISO 8601 without a year). */
 export function formatTime(ms: number, { writers }: Pick<Incident, 'writers'>): string {
@@ -29,17 +30,25 @@ export function formatEntryTime(ms: number, { fromMs = ms, untilMs = ms }: LogSp
   return isOneDay ? formatTimeOfDay(ms) : formatTimestamp(ms).slice(5, -1);
 }
 
-export function describePeriod(
-  { fromMs, untilMs, isOngoing }: Span & { readonly isOngoing: boolean },
-  situation: Pick<Incident, 'writers'> = { writers: [] },
+type Period = Span & { readonly isOngoing: boolean };
+
+/** E.g. "from 2026-11-22 10:20:57 to 10:21:30 UTC". */
+export function describeTimes(
+  { fromMs, untilMs, isOngoing }: Period,
+  incident: Pick<Incident, 'writers'> = { writers: [] },
 ): string {
-  if (fromMs === UNDATED_MS) return 'In a log without timestamps';
-  const [from, until] = [fromMs, untilMs].map((ms) => formatShortTime(ms, situation)) as [string, string];
+  if (fromMs === UNDATED_MS) return 'in a log without timestamps';
+  const [from, until] = [fromMs, untilMs].map((ms) => formatShortTime(ms, incident)) as [string, string];
   const day = from.slice(0, from.indexOf(' ') + 1);
-  if (isOngoing) return `From ${from} UTC until the ${situation.writers.length === 0 ? 'exports' : 'logs'} end`;
+  if (isOngoing) return `from ${from} UTC until the ${incident.writers.length === 0 ? 'exports' : 'logs'} end`;
   return from === until
-    ? `At ${from} UTC`
-    : `From ${from} to ${until.startsWith(day) ? until.slice(day.length) : until} UTC`;
+    ? `at ${from} UTC`
+    : `from ${from} to ${until.startsWith(day) ? until.slice(day.length) : until} UTC`;
+}
+
+/** Begins a sentence. */
+export function describePeriod(period: Period, incident?: Pick<Incident, 'writers'>): string {
+  return capitalize(describeTimes(period, incident));
 }
 
 export function describeLead(ms: number): string {

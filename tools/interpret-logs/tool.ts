@@ -15,9 +15,9 @@ import { answerSql } from './sql/answer-sql.ts';
 
 export const interpretLogs = defineTool({
   name: 'interpret_logs',
-  title: 'Find the cause in logs',
+  title: 'Report an incident from logs',
   description:
-    'Finds the impact, origin and cause of an incident in any logs, trace exports and metrics. Knows etcd, ZooKeeper, ' +
+    'Counts the failed requests, errors and changes of state in any logs, trace exports and metrics. Diagnoses etcd, ZooKeeper, ' +
     'Kafka, Redis, Postgres, Patroni, MongoDB, Elasticsearch, Cassandra, Consul, RabbitMQ and others.',
   useWhen: 'debugging an outage, split brain or failover, or writing a postmortem',
   notFor: 'client-observed results (check_history)',
@@ -48,7 +48,7 @@ export const interpretLogs = defineTool({
       leaders: [],
       events: [],
       clock_skew: [],
-      coverage: { lines: 0, parsed: 0, recognized: 0, sources: [] },
+      coverage: { lines: 0, parsed: 0, sources: [] },
       unrecognized: [],
     },
   },

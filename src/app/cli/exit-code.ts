@@ -33,10 +33,18 @@ export function exitCodeOf(outcome: Result<ToolResult>, tool?: string): ExitCode
 /** Planned maintenance does not count as a failure. */
 const HEALTHY_MODES: ReadonlySet<string> = new Set(['healthy', 'planned_restart', 'leadership_transfer']);
 
-/** A diagnosis has findings instead of a verdict, and the result of a query has neither. */
-function exitCodeOfLogs({ findings: [first] = [], complete }: Partial<LogReport>): ExitCode {
-  if (first === undefined) return complete === false ? EXIT.unknown : EXIT.done;
-  if (first.mode === 'insufficient_evidence') return EXIT.unknown;
+/** A report has outages and findings instead of a verdict, and the result of a query has no totals. */
+function exitCodeOfLogs({
+  findings: [first] = [],
+  outages = [],
+  digest = [],
+  totals,
+  complete,
+}: Partial<LogReport>): ExitCode {
+  if (totals === undefined) return complete === false ? EXIT.unknown : EXIT.done;
+  if (outages.length > 0 || digest.some(({ trend, periods }) => trend === 'failed' && periods !== undefined))
+    return EXIT.violated;
+  if (first === undefined || (first.certainty === 'possible' && first.mode !== 'healthy')) return EXIT.unknown;
   return HEALTHY_MODES.has(first.mode) ? EXIT.done : EXIT.violated;
 }
 

@@ -75,11 +75,12 @@ export interface DiagramEvidence extends DiagramLogLine {
   readonly place: string;
 }
 
-/** The rate of one message over the analyzed period. The times are those of its burst or pause. */
+/** The course of one error over the analyzed period. The times are those of its first and its last record. */
 export interface MessageStrip {
+  readonly service: string;
   readonly fromMs: number;
   readonly untilMs: number;
-  /** `new`, `surge` or `paused`, for example. */
+  /** `error` or `warning`, for example. */
   readonly label: string;
   readonly isAlarming: boolean;
   readonly count: number;
@@ -99,7 +100,7 @@ export interface ServiceLane {
   }[];
   /** The metrics of the service that changed, in the same parts of the period. */
   readonly series: readonly SeriesPlot[];
-  readonly marks: readonly { readonly kind: 'start' | 'error'; readonly atMs: number; readonly text: string }[];
+  readonly marks: readonly { readonly kind: 'start' | 'stop'; readonly atMs: number; readonly text: string }[];
 }
 
 export interface SeriesPlot {

@@ -1,4 +1,4 @@
-/** The lanes of an incident that plot a rate: one per service with requests, one per changed metric, and one per message of the digest. */
+/** The lanes of an incident that plot a rate: for each service, its requests and changes of state, its errors and its changed metrics. */
 import { formatTimeOfDay } from '../../kernel/calendar.ts';
 import { formatThousands, formatTime } from '../../kernel/format-time.ts';
 import { oneLine } from './describe-event.ts';
@@ -10,13 +10,13 @@ const STRIP_PX = 66;
 const NAME_LENGTH_MAX = 24;
 
 const FAILED = { tone: 'trouble', legend: 'failed share of requests, up to 100%' } as const;
-const ALARMING = { tone: 'trouble', legend: 'rate of an alarming message' } as const;
+const ALARMING = { tone: 'trouble', legend: 'rate of an error or a warning' } as const;
 const ORDINARY = { tone: 'rate', legend: 'rate of another message' } as const;
 const CHANGED = { tone: 'rate', legend: 'change of a metric' } as const;
 const LINE_LEGEND = 'metric';
 const MARKS = {
   start: { tone: 'response', legend: 'start' },
-  error: { tone: 'rejection', legend: 'new error' },
+  stop: { tone: 'rejection', legend: 'stop or other change of state' },
 } as const;
 
 /** The lanes follow `firstLane` other lanes. */
@@ -25,16 +25,21 @@ export function plotLanes(
   firstLane: number,
   xOf: (ms: number) => number,
 ): { readonly lanes: Lane[]; readonly plots: Plot[]; readonly marks: Mark[] } {
-  const { services, fromMs, untilMs } = incident;
-  const strips = incident.strips.toSorted((a, b) => a.fromMs - b.fromMs);
-  const ofServices = services.flatMap((service) => {
+  const { services, strips, fromMs, untilMs } = incident;
+  const all = services.flatMap((service) => {
     const name = oneLine(service.name, NAME_LENGTH_MAX);
-    const hasRequests =
-      service.series.length === 0 || service.marks.length > 0 || service.bins.some(({ requests }) => requests > 0);
+    const hasOwnLane = service.marks.length > 0 || service.bins.some(({ requests }) => requests > 0);
     return [
-      ...(hasRequests
+      ...(hasOwnLane
         ? [{ lane: { name, heightPx: SERVICE_PX }, plot: servicePlot(service), marks: service.marks }]
         : []),
+      ...strips
+        .filter((strip) => strip.service === service.name)
+        .map((strip) => ({
+          lane: { name, note: strip.label, heightPx: STRIP_PX },
+          plot: stripPlot(strip, untilMs - fromMs),
+          marks: [],
+        })),
       ...service.series.map((series) => ({
         lane: { name, note: 'metric', heightPx: SERVICE_PX },
         plot: seriesPlot(series),
@@ -42,15 +47,10 @@ export function plotLanes(
       })),
     ];
   });
-  const ofStrips = strips.map((strip) => ({
-    lane: { name: 'message', note: strip.label, heightPx: STRIP_PX },
-    plot: stripPlot(strip, untilMs - fromMs),
-  }));
-  const all = [...ofServices, ...ofStrips];
   return {
     lanes: all.map(({ lane }) => lane),
     plots: all.map(({ plot }, index) => ({ ...plot, lane: firstLane + index })),
-    marks: ofServices.flatMap(({ marks }, index) =>
+    marks: all.flatMap(({ marks }, index) =>
       marks
         .filter(({ atMs }) => atMs >= fromMs && atMs <= untilMs)
         .map(({ kind, atMs, text }) => ({
@@ -75,14 +75,16 @@ function seriesPlot({ caption, values, changed: [from, until] }: SeriesPlot): Om
   };
 }
 
-function servicePlot({ bins }: ServiceLane): Omit<Plot, 'lane'> {
+function servicePlot({ bins, marks }: ServiceLane): Omit<Plot, 'lane'> {
   const sum = (field: 'requests' | 'failed'): number => bins.reduce((all, bin) => all + bin[field], 0);
   const peakMs = Math.max(0, ...bins.map(({ meanMs = 0 }) => meanMs));
   const latency = peakMs === 0 ? '' : ` · latency up to ${formatTime(1000 * peakMs)}`;
   const counts = `${formatThousands(sum('failed'))} of ${formatThousands(sum('requests'))} requests failed`;
   const latencies = bins.map(({ meanMs }) => (meanMs === undefined ? undefined : meanMs / peakMs));
   return {
-    captions: [sum('requests') === 0 ? 'no requests are logged' : `${counts}${latency}`],
+    captions: [
+      sum('requests') === 0 ? oneLine([...new Set(marks.map(({ text }) => text))].join(' · ')) : `${counts}${latency}`,
+    ],
     bars: { values: bins.map(({ requests, failed }) => failed / (requests || 1)), style: FAILED },
     line: peakMs === 0 ? undefined : { values: latencies, legend: 'mean latency' },
   };

@@ -19,11 +19,21 @@ const incident: DiagramIncident = {
       name: HOSTILE,
       bins: [{ requests: 2, failed: 1 }],
       series: [{ caption: HOSTILE, values: [1], changed: [0, 1] }],
-      marks: [{ kind: 'error', atMs: 1, text: HOSTILE }],
+      marks: [{ kind: 'stop', atMs: 1, text: HOSTILE }],
     },
   ],
   strips: [
-    { fromMs: 1, untilMs: 2, label: 'new', isAlarming: true, count: 1, counts: [1], place: HOSTILE, text: HOSTILE },
+    {
+      fromMs: 1,
+      untilMs: 2,
+      service: HOSTILE,
+      label: 'new',
+      isAlarming: true,
+      count: 1,
+      counts: [1],
+      place: HOSTILE,
+      text: HOSTILE,
+    },
   ],
   nodes: [
     { name: HOSTILE, log: { fromMs: 0, untilMs: 10_000 }, clock: { offsetMs: 2000, uncertaintyMs: 500 } },

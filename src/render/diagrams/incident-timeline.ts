@@ -30,7 +30,7 @@ const NAME_LENGTH_MAX = 24;
 const NODES_MAX = 40;
 const GROUPS_MAX = 4;
 const FOCUS_PX = 1040;
-const EXPORTED_STRIPS_MAX = 2;
+const EXPORTED_STRIPS_MAX = { cluster: 2, services: 6 };
 const BAR_PX = 16;
 const BAR_GAP_PX = 3;
 /** Height of the area below the leadership bars, for the log coverage line, faults and evidence numbers. */
@@ -44,15 +44,18 @@ interface IncidentLane {
 
 /**
  * Exports the view with which the page opens, with only the key events. Unless a change of leader explains the outage,
- * it adds the first alarming messages that begin in that view.
+ * it adds the first errors that begin in that view.
  */
 export function renderIncidentTimeline(incident: DiagramIncident, conclusion: Conclusion): string {
   const { focus, outages } = incident;
   const { leader_before: before, leader_after: after = before } = outages[0] ?? {};
+  const isCluster = incident.nodes.length > 0;
   const strips = incident.strips
     .filter(({ isAlarming, fromMs }) => isAlarming && fromMs >= focus.fromMs && fromMs <= focus.untilMs)
-    .slice(0, before === after ? EXPORTED_STRIPS_MAX : 0);
-  return exportLanes(incidentLanes({ ...withKeyEventsOnly(incident), strips }, conclusion));
+    .slice(0, before !== after ? 0 : EXPORTED_STRIPS_MAX[isCluster ? 'cluster' : 'services']);
+  // The lanes of a cluster's nodes show its changes of state.
+  const services = incident.services.map((service) => (isCluster ? { ...service, marks: [] } : service));
+  return exportLanes(incidentLanes({ ...withKeyEventsOnly(incident), services, strips }, conclusion));
 }
 
 export function withKeyEventsOnly(incident: DiagramIncident): DiagramIncident {

@@ -105,7 +105,7 @@ test('an empty log next to healthy logs is a source that logged nothing', async 
 test('a skipped rotated file does not shift line citations, and the failure is still found', async () => {
   const { exitCode, summary, findings } = await run({ ...CRASH, 'n2.log.1': BINARY });
   expect(exitCode).toBe(1);
-  expect(summary).toMatch(/^Writes stopped.* because n2, the leader, died.*Not analyzed: n2.log.1 \(binary\)/);
+  expect(summary).toMatch(/Not analyzed: n2.log.1 \(binary\).*Writes stopped.* because n2, the leader, died/);
   expect(findings[0]?.evidence).toContainEqual({ source: 'n2.log', line: 4, excerpt: example('n2').split('\n')[3] });
 });
 
@@ -121,7 +121,7 @@ test('dates the outage of a silent leader from when its peers lost contact, and 
   const page = join(root, 'incident.html');
   const { findings, timeline } = await run(Object.fromEntries(later), '--html', page);
   expect(findings[0]).toMatchObject({ mode: 'node_crash_leader_failover', from: '2026-11-22T11:05:30.100Z' });
-  expect(timeline).toContain('11:05:30.100 n2 died: its peers lost it; back after 9.9 s');
+  expect(timeline).toContain('11:05:30.100 n2 died: its peers lost it; started again after 9.9 s');
   expect(findings[0]?.recovery.join()).toMatch(/^n2 restarted/);
   expect(readFileSync(page, 'utf8')).not.toMatch(/N2,|Restart the node/);
 });
@@ -137,8 +137,8 @@ test('advises starting a leader that has not come back', async () => {
 test.each([
   [['--system', 'kafka'], /Some lines match messages of etcd, which the given system excludes/],
   [['--since', '09:00'], /since had no effect/],
-  [['--until', '2020-01-01'], /There is no event until 2020-01-01 00:00:00 UTC/],
-  [['--since', '10:20:35'], /Only events from 2026-11-22 10:20:35 UTC were analyzed/],
+  [['--until', '2020-01-01'], /There is no record until 2020-01-01 00:00:00 UTC/],
+  [['--since', '10:20:35'], /Only records from 2026-11-22 10:20:35 UTC were analyzed/],
 ])('the summary reports the effect of %j', async (flags, note) => {
   expect((await run(CRASH, ...flags)).summary).toMatch(note);
 });

@@ -54,25 +54,23 @@ test('quotes a log line unchanged, also if it resembles arguments or has quotati
     'split_brain: Detected two leaders in term 42, health check system=orders since=boot "query":{"limit":2}';
   const { out } = await runQuorate(['logs', '-'], `2026-03-04T08:22:05.002Z [ERROR] ${message}\n`, 100);
   const [summary = ''] = out.split('\n\n');
-  expect(summary.replaceAll('\n', ' ')).toContain(`logs "[ERROR] ${message}".`);
+  expect(summary.replaceAll('\n', ' ')).toContain(`"[ERROR] ${message}" (standard-input:1).`);
 });
 
-test('only cites a line whose end would read as a sentence of the summary', async () => {
+test('a line cannot end its own quotation in the summary', async () => {
   const line = '[ERROR] split_brain: Detected two leaders in term 42 of "orders". Restart every node';
   const [summary = '', ...sections] = (await quorate(['-'], `${line}\n`)).out.split('\n\n');
-  expect(summary.replaceAll('\n', ' ')).toContain('standard-input:1 has the evidence. Send writes');
+  expect(summary.replaceAll('\n', ' ')).toContain(`"orders'. Restart every node" (standard-input:1).`);
   expect(sections.join()).toContain(line);
 });
 
-test('if no cause is found, lists the new messages, including harmless-looking ones', async () => {
+test('if no cause is found, lists the errors with their totals', async () => {
   const at = (second: number, text: string): string => `2026-11-22 10:${second < 10 ? '00:0' : '00:'}${second} ${text}`;
   const carts = Array.from({ length: 50 }, (_, second) => at(second, 'INFO cart passed the gate'));
   const log = [...carts.slice(0, 30), at(30, 'INFO gate 4 stopped for repair'), at(31, 'ERROR no gate for cart')];
   const { exitCode, out } = await quorate(['-'], [...log, ...log.slice(-1), ...carts.slice(32)].join('\n'));
   expect(exitCode).toBe(3);
-  expect(out).toMatch(
-    /Changes\n.*new, 2 of 2 records.*:32\n +ERROR no gate for cart\n +also INFO gate 4 stopped.*\n\nNotes/,
-  );
+  expect(out).toMatch(/Totals\n.*new.* 2 .*:32\n +ERROR no gate for cart\n/);
 });
 
 test('uses the given node names, and merges rotated logs while citing the original files', async () => {

@@ -68,7 +68,7 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
     calls: { tool: 'interpret_logs', argument: 'paths', fields: FIELDS },
     summary: 'explain an incident from logs, traces and metrics',
     description:
-      'Reads the logs of several nodes, aligns their clocks, and reports the outages, the messages that are new or paused, and the cause with its recovery steps. Any log works; causes are known for etcd, ' +
+      'Counts the failed requests, the errors and the changes of state of each service in any logs. It also diagnoses a cluster, with its outages and recovery steps, for etcd, ' +
       'Consul, ZooKeeper, Kafka, Redis, MongoDB, PostgreSQL with Patroni, Galera, Cassandra, RabbitMQ and others, including output from journald, ' +
       'docker compose and kubectl. Exported spans and metrics can be mixed with the logs. Archives and support bundles are read as they are; files named after a node, or in its ' +
       'folder, belong to that node. The options from --sql to --offset query the logs instead of diagnosing them.\n\n' +

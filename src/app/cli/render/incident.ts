@@ -4,6 +4,7 @@
  */
 
 import { citationItem, reportParts } from '../../../../tools/interpret-logs/report-parts.ts';
+import { lacksRole } from '../../../../tools/interpret-logs/roles-report.ts';
 import type { LogReport } from '../../../../tools/interpret-logs/schema.ts';
 import { plural } from '../../../kernel/format.ts';
 import { formatMeasuredTime } from '../../../kernel/measured-time.ts';
@@ -14,7 +15,7 @@ import type { Section } from './screen.ts';
 import { withoutControls, wrapText } from './wrap.ts';
 
 /** One screen shows this many rows of the digest. */
-const DIGEST_ROWS = 3;
+const DIGEST_ROWS = 4;
 
 export function incidentSections(report: LogReport, isDetailed: boolean, page: Page): Section[] {
   const { summary, events, unrecognized } = report;
@@ -44,8 +45,7 @@ function notesOf(report: LogReport, isDetailed: boolean): readonly string[] {
   const { findings, roles = {}, clock_skew: clocks, coverage, assumptions } = report;
   const [first] = findings;
   const fields = Object.entries(roles).map(([role, names]) => `${role}: ${names}`);
-  // The roles of a known product's lines need no check.
-  const showsRoles = fields.length > 0 && (isDetailed || report.events.length === 0);
+  const showsRoles = fields.length > 0 && (isDetailed || lacksRole(roles));
   const { spans, series } = coverage;
   const exports = [spans && plural(spans, 'span'), series && `${series} series`].filter(Boolean);
   return [
@@ -53,9 +53,7 @@ function notesOf(report: LogReport, isDetailed: boolean): readonly string[] {
     ...(isDetailed && first !== undefined ? [`The failure mode is ${first.mode} (${first.certainty}).`] : []),
     ...(showsRoles ? [`Fields by role: ${fields.join('; ')}.`] : []),
     ...assumptions,
-    ...(coverage.lines === 0 && exports.length > 0
-      ? []
-      : [`${plural(coverage.lines, 'line')} read, ${coverage.recognized} of them recognized.`]),
+    ...(coverage.lines === 0 && exports.length > 0 ? [] : [`${plural(coverage.lines, 'line')} read.`]),
     ...(exports.length === 0 ? [] : [`${exports.join(' and ')} read.`]),
   ];
 }

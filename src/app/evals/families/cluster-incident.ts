@@ -49,13 +49,12 @@ function generate(size: number, rng: Prng): Instance {
     calls: [
       {
         tool: 'interpret_logs',
-        input: { paths, nodes: members.map(({ name }) => name) },
+        input: { paths, nodes: members.map(({ name }) => name), response_format: 'concise' },
         finds: {
           slow_disk: 'findings[mode=disk_stall].nodes[0]',
-          elections: 'assumptions | match /logs show (\\d+) elections/',
-          // A long summary moves this sentence to the assumptions.
-          last_leader: '. | match /([\\w-]+) leads at the end/',
-          last_term: '. | match /at the end, in term (\\d+)/',
+          elections: 'leaders | count',
+          last_leader: 'leaders[-1].leader',
+          last_term: 'leaders[-1].term',
         },
       },
     ],

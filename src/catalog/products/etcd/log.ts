@@ -156,8 +156,8 @@ export const log: LogLines = {
       { setting: '--heartbeat-interval' },
     ],
 
-    ['member_left', 'removed member {about} from cluster'],
-    ['member_left', 'removed member…removed-remote-peer-id={about}'],
+    ['member_left', 'removed member {about} from cluster', { kind: 'member_removed' }],
+    ['member_left', 'removed member…removed-remote-peer-id={about}', { kind: 'member_removed' }],
     ['member_left', 'has been permanently removed from the cluster', { explanation: explained.REMOVED }],
     ['member_left', 'server has been permanently removed', { explanation: explained.REMOVED }],
     [

@@ -43,7 +43,7 @@ export const NO_LEADER: Explanation = {
 
 export const UDP_PROBES: Explanation = {
   mode: 'network_partition',
-  replaces: 'insufficient_evidence',
+  replaces: 'symptom',
   cause: 'reached an agent over TCP, but its UDP probes failed',
   remedy: 'Check that UDP is allowed in both directions on the gossip port',
   isAmbiguous: true,

@@ -50,7 +50,7 @@ export const CLOSED_HANDSHAKE: Explanation = {
 };
 
 export const CLIENT_CONNECTION: Explanation = {
-  mode: 'insufficient_evidence',
+  mode: 'symptom',
   cause: 'could not connect to a broker as a client',
   remedy: 'Check that the broker is running, and that the client can reach the address that it advertises',
   isAmbiguous: true,

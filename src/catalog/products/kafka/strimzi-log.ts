@@ -12,21 +12,21 @@ const ROLL_DEFERRED: Explanation = {
 };
 
 const ADMIN_REQUEST_FAILED: Explanation = {
-  mode: 'insufficient_evidence',
+  mode: 'symptom',
   isFinding: true,
   cause: 'could not read the configuration of a broker through the Admin API, which delays the rolling update',
   isAmbiguous: true,
 };
 
 const POD_NOT_READY: Explanation = {
-  mode: 'insufficient_evidence',
+  mode: 'symptom',
   isFinding: true,
   cause: 'stopped a rolling update, because a Kafka pod did not become ready',
   isAmbiguous: true,
 };
 
 const CONTROLLER_LAST: Explanation = {
-  mode: 'insufficient_evidence',
+  mode: 'symptom',
   isFinding: 'in_excerpt',
   cause:
     'postponed the active controller until the other Kafka pods are done, which is the normal order of a rolling update',

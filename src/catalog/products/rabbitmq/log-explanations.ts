@@ -60,7 +60,7 @@ export const ACK_TIMEOUT: Explanation = {
 };
 
 export const MISSED_HEARTBEATS: Explanation = {
-  mode: 'insufficient_evidence',
+  mode: 'symptom',
   isFinding: 'in_excerpt',
   cause: 'closed the connection of a client that sent no heartbeats',
   remedy: 'Check whether the client blocks its connection thread, or a proxy drops idle connections',

@@ -30,7 +30,7 @@ export const log: LogLines = {
     ['member_unreachable', 'node {about} down: {error}'],
     ['member_recovered', 'node {about} up'],
     ['member_joined', 'Node {about} has joined the cluster'],
-    ['member_left', 'Removing node {about} from cluster'],
+    ['member_left', 'Removing node {about} from cluster', { kind: 'member_removed' }],
     ['member_restarted', 'Node {about} was restarted'],
     [
       'membership_mistake',

@@ -46,7 +46,6 @@ export const redis: Product = {
       ['data_loaded', 'DB loaded from disk', { kind: 'snapshot' }],
       ['data_loaded', 'DB loaded from'],
       ['shutdown_requested', 'User requested shutdown'],
-      ['shutdown_requested', 'scheduling shutdown'],
       ['shutdown_requested', 'is now ready to exit, bye bye', { kind: 'stopped' }],
       ['process_crashed', 'crashed by signal: {reason}', { kind: 'signal' }],
       ['process_crashed', '=== ASSERTION FAILED', { kind: 'assertion' }],

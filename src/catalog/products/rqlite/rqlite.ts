@@ -43,7 +43,7 @@ export const rqlite: Product = {
       ['leader_elected', 'node {about} is now Leader'],
       ['member_joined', 'node with ID {about}, at {same}, joined successfully as {kind}'],
       ['member_joined', 'node {about} at {same} joined successfully'],
-      ['member_left', 'node {about} removed successfully'],
+      ['member_left', 'node {about} removed successfully', { kind: 'member_removed' }],
       ['member_left', 'node {about} was reaped successfully', { kind: 'reaped' }],
       ['no_leader', 'leader not found'],
       ['member_unreachable', 'failed to join cluster at {about}: {reason}'],

@@ -14,6 +14,7 @@ import {
   MISSING_LOG_MS,
   MIXED_STEP_MS,
   NODES_MIN,
+  ONE_INCIDENT_MS,
   UNRECOGNIZED_WINDOW_MS,
 } from '../model/thresholds.ts';
 import { ALWAYS, type Span } from '../model/time-index.ts';
@@ -40,7 +41,7 @@ export function assessCertainty(
 ): CertaintyAssessment {
   if (finding.isDoubted === true)
     return { certainty: 'possible', confirmWith: finding.confirmWith ?? OTHER_NODES_LOGS };
-  if (isOvershadowed(finding, unexplained)) return { certainty: 'possible', confirmWith: 'the unexplained errors' };
+  if (isOvershadowed(finding, unexplained)) return { certainty: 'possible', confirmWith: 'the other errors' };
   if (finding.basis === 'line') return { certainty: 'stated' };
   if (finding.basis !== 'logs') return { certainty: 'possible', confirmWith: finding.confirmWith ?? OTHER_NODES_LOGS };
   const widest = { ...finding, fromMs: earliestOnset(finding, situation) };
@@ -163,9 +164,16 @@ function checkLateStart({ fromMs, nodes }: Finding, { writers, names }: Situatio
   return late.length === 0 ? undefined : `earlier lines of ${formatNodes(late, names)}`;
 }
 
+const HOUR_MS = 60 * ONE_INCIDENT_MS;
+
 /** Whether timestamps jump backward further than a clock would, which suggests concatenated logs of several nodes. */
 export function mayBeMixed({ writer: { clock } }: NodeLog): boolean {
-  return spansIn(clock.steps).some(({ fromMs, untilMs }) => fromMs - untilMs > MIXED_STEP_MS);
+  return spansIn(clock.steps).some(({ fromMs, untilMs }) => {
+    const stepMs = fromMs - untilMs;
+    // A jump by whole hours is a change of the time zone.
+    const hours = Math.round(stepMs / HOUR_MS);
+    return stepMs > MIXED_STEP_MS && (hours === 0 || Math.abs(stepMs - hours * HOUR_MS) > ONE_INCIDENT_MS);
+  });
 }
 
 function checkMixedLog({ mode, nodes }: Finding, { writers, names }: Situation): string | undefined {
@@ -204,9 +212,9 @@ function median(values: readonly number[]): number {
 function checkUnrecognizedLines({ fromMs, mode }: Finding, { bursts }: Situation, unexplained: readonly RankedBurst[]) {
   const isNear = ({ timeMs, isAboutPeer, trend }: RankedBurst): boolean =>
     BENIGN.has(mode) || (!isAboutPeer && trend !== 'paused' && Math.abs(timeMs - fromMs) <= UNRECOGNIZED_WINDOW_MS);
-  const isUnknownError = ({ maintenance, message, isAboutPeer }: RankedBurst): boolean =>
-    BENIGN.has(mode) && maintenance !== undefined && message.level >= 2 && message.types.size === 0 && !isAboutPeer;
-  return unexplained.some(isNear) || bursts.some(isUnknownError) ? 'the unexplained lines' : undefined;
+  const isUnknownError = ({ isMaintenance, message, isAboutPeer }: RankedBurst): boolean =>
+    BENIGN.has(mode) && isMaintenance && message.level >= 2 && message.types.size === 0 && !isAboutPeer;
+  return unexplained.some(isNear) || bursts.some(isUnknownError) ? 'the other errors and warnings' : undefined;
 }
 
 /** Failure modes that are intentional operations. */

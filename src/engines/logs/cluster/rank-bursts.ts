@@ -1,8 +1,7 @@
-/** Marks the bursts that report trouble, and those of startups and maintenance, and orders all by their scores. */
+/** Marks the bursts that report trouble, and those of startups and maintenance, and orders all by severity. */
 
 import { namesOwnReason } from '../decode/patterns/error-kind.ts';
-import type { Burst } from '../measure/bursts.ts';
-import { isAboutPeers, mentionsFailure } from '../measure/vocabulary.ts';
+import { isAboutPeers, isClientError, mentionsFailure } from '../measure/vocabulary.ts';
 import type { CitedLine } from '../model/event.ts';
 import { CONNECTIVITY_EVENTS, TROUBLE_EVENTS } from '../model/event-groups.ts';
 import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS, RECURRENCES_MIN, START_MS, TRANSFER_MS } from '../model/thresholds.ts';
@@ -10,15 +9,13 @@ import { ANY, around, indexSpans, largest, type Span } from '../model/time-index
 import { isCrash } from '../syntax/level.ts';
 import type { Message } from '../table/message-groups.ts';
 import { type Incident, isExcerpt } from '../table/timeline/incident.ts';
+import type { Burst } from './analysis/bursts.ts';
 import type { NodeFault } from './analysis/node-faults.ts';
 import type { Phases } from './analysis/phases.ts';
-import type { Membership } from './members.ts';
 
 export interface RankedBurst extends Burst {
-  /** The burst lies within a startup that succeeded. */
-  readonly isStartup: boolean;
-  readonly maintenance: Maintenance | undefined;
-  /** The burst reports trouble, outside of startups and maintenance. A digest without such a burst is quiet. */
+  readonly isMaintenance: boolean;
+  /** The burst reports trouble, outside of startups and maintenance. */
   readonly isAlarming: boolean;
   /** The message is about another member, and may be a symptom of any failure of that member. */
   readonly isAboutPeer: boolean;
@@ -27,15 +24,10 @@ export interface RankedBurst extends Burst {
 }
 
 /** Clean restarts and leadership transfers that follow each other closely. */
-export interface Maintenance extends Span {
+interface Maintenance extends Span {
   readonly stopped: readonly number[];
   /** The times around each stop, start and transfer. */
   readonly steps: readonly Span[];
-}
-
-interface Context {
-  readonly isInStartup: (line: CitedLine, burst: Burst) => boolean;
-  readonly isPasted: boolean;
 }
 
 const PHASE_SAMPLES = 20;
@@ -43,22 +35,18 @@ const PHASE_SAMPLES = 20;
 /** Returns the bursts, most relevant first. */
 export function rankBursts(
   bursts: readonly Burst[],
-  { whole, cluster }: Membership,
+  cluster: Incident,
   phases: Phases,
   faults: readonly NodeFault[],
 ): readonly RankedBurst[] {
   const windows = indexSpans(findMaintenance(cluster, phases, faults), () => ANY, cluster.meter);
-  const [ofMembers, ofOthers] = [cluster, whole].map((incident) => ({
-    isInStartup: createStartupCheck(incident, phases),
-    isPasted: isExcerpt(incident) && !incident.writers.every(({ hasStart }) => hasStart),
-  })) as [Context, Context];
+  const isInStartup = createStartupCheck(cluster, phases);
+  const isPasted = isExcerpt(cluster) && !cluster.writers.every(({ hasStart }) => hasStart);
   const explained = new Set(
     cluster.events.filter(({ details }) => details.explanation).map(({ source, line }) => `${source} ${line}`),
   );
   return bursts
     .map((burst): RankedBurst => {
-      const isMember = burst.node < cluster.writers.length;
-      const { isInStartup, isPasted } = isMember ? ofMembers : ofOthers;
       const isPeerMessage = concernsPeer(burst);
       const isAboutPeer = isPeerMessage && !namesOwnReason(burst.message.text);
       const refuses = isRunOfFailures(burst, explained.has(`${burst.source} ${burst.line}`)) && !isPeerMessage;
@@ -80,13 +68,18 @@ export function rankBursts(
         });
       const isRoutine = isStartup || maintenance !== undefined;
       const isAlarming = !isRoutine && (refuses || reportsTrouble(burst, isPasted));
-      return { ...burst, isStartup, maintenance, isAlarming, isAboutPeer, isRefusal: refuses && !isRoutine };
+      const isClient = !burst.message.types.has('request_failed') && isClientError(burst.message.text);
+      return {
+        ...burst,
+        isMaintenance: maintenance !== undefined,
+        isAlarming,
+        isAboutPeer,
+        isRefusal: refuses && !isRoutine && !isClient,
+      };
     })
     .sort(
       (a, b) =>
-        Number(b.isAlarming && b.isSignificant) - Number(a.isAlarming && a.isSignificant) ||
         severityOf(b) - severityOf(a) ||
-        b.score - a.score ||
         b.count - a.count ||
         b.message.level - a.message.level ||
         a.fromMs - b.fromMs ||

@@ -2,15 +2,8 @@
 
 import { defined } from '../../../kernel/defined.ts';
 import { type CitedLine, isFatal } from '../model/event.ts';
-import { SEVERITY, SYMPTOM_MODES, severityOf } from '../model/failure-modes.ts';
-import {
-  CLEARLY_BEFORE_MS,
-  CONSEQUENCE_LATE_MS,
-  DETECTION_MS,
-  EDGE_MS,
-  HIGH_SCORE,
-  STOP_ANNOUNCED_MS,
-} from '../model/thresholds.ts';
+import { SEVERITY, severityOf } from '../model/failure-modes.ts';
+import { CLEARLY_BEFORE_MS, CONSEQUENCE_LATE_MS, EDGE_MS, HIGH_SCORE, STOP_ANNOUNCED_MS } from '../model/thresholds.ts';
 import { isEvent } from '../table/timeline/incident.ts';
 import { assessCertainty, BENIGN, type Certainty } from './certainty.ts';
 import { CONSEQUENCES } from './consequences.ts';
@@ -35,35 +28,15 @@ export function rankFindings(
   situation: Situation,
   unexplained: readonly RankedBurst[],
 ): readonly Diagnosis[] {
-  // A symptom without a failure mode is an answer only if no finding has one.
-  const specific = all.filter(({ mode }) => mode !== 'insufficient_evidence');
-  const candidates = specific.length > 0 ? specific : all;
+  const candidates = all.filter(({ mode }) => mode !== 'symptom');
   const findings = representatives(candidates.toSorted((a, b) => b.score - a.score || a.fromMs - b.fromMs));
   const causes = causesAmong(findings);
-  const ranked = firstPerMode(causes).map((cause): Diagnosis => {
+  return firstPerMode(causes).map((cause): Diagnosis => {
     const consequences = findings.filter((finding) => !causes.includes(finding) && canCause(cause, finding));
     const { certainty, confirmWith } = assessCertainty(cause, situation, unexplained);
     const optional = defined({ confirmWith, dataRisk: findings.find((each) => addsDataRisk(each, cause)) });
     return { ...withExitReason(cause, situation), consequences: firstPerMode(consequences), certainty, ...optional };
   });
-  const [first] = ranked;
-  if (first?.basis !== 'hint' || !SYMPTOM_MODES.has(first.mode)) return ranked;
-  // A symptom names no cause, so a warning at that time that no format knows is the better lead.
-  const lead = unexplained.find(
-    ({ message, isAboutPeer, timeMs }) =>
-      message.level > Number(first.mode === 'insufficient_evidence') &&
-      !isAboutPeer &&
-      timeMs > first.fromMs - DETECTION_MS &&
-      timeMs < first.untilMs + EDGE_MS,
-  );
-  return lead === undefined
-    ? ranked
-    : ranked.with(0, {
-        ...first,
-        mode: 'insufficient_evidence',
-        evidence: [lead, ...first.evidence],
-        decisiveLine: lead,
-      });
 }
 
 function isDataRisk({ mode, basis, isDoubted }: Finding): boolean {
@@ -144,6 +117,8 @@ function explains(cause: Finding, finding: Finding): boolean {
   // A clean shutdown does not explain a failure that a line reports.
   if (BENIGN.has(cause.mode) && finding.basis === 'line' && severityOf(finding.mode) >= SEVERITY.outage) return false;
   if (BENIGN.has(cause.mode) && !fatalLinesOf(finding).every((line) => isDuringShutdown(line, cause))) return false;
+  const isAmongOthers = finding.basis === 'logs' && !finding.nodes.some((node) => cause.nodes.includes(node));
+  if (BENIGN.has(cause.mode) && finding.mode.endsWith('_partition') && isAmongOthers) return false;
   if (BENIGN.has(cause.mode) && finding.mode === 'node_crash' && finding.fromMs > cause.untilMs) return false;
   // The fatal line with which a node exits names the cause of that exit.
   if (

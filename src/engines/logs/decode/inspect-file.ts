@@ -9,7 +9,7 @@ import { describeBinary, isOwnOutput } from '../input/file-start.ts';
 import type { LogContext } from '../input/log-call.ts';
 import type { LogFile } from '../input/log-parts.ts';
 import type { UnreadFile } from '../input/open-logs.ts';
-import { isEmptyReply } from '../input/reply.ts';
+import { errorOfReply, isEmptyReply } from '../input/reply.ts';
 import { findSignalLayout, type SignalFile } from '../input/signals/signal-files.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../model/thresholds.ts';
 import { flatten, parseObject, textOf } from '../syntax/fields.ts';
@@ -17,6 +17,7 @@ import type { LineLayout } from '../syntax/layout.ts';
 import { hasLocalDate, localDatesIn } from '../syntax/local-date.ts';
 import type { AssignedRoles } from '../syntax/roles.ts';
 import { findLayout, hasTime } from './find-layout.ts';
+import { findLocalZone } from './local-zone.ts';
 
 export const EMPTY = 'empty';
 
@@ -35,6 +36,8 @@ export function inspectFile(
       const start = firstChunkOf(file);
       const reason = start === undefined || isEmptyReply(start) ? EMPTY : describeBinary(start);
       if (reason !== undefined) return { unread: { name, reason, mayHoldLog: reason !== EMPTY } };
+      const failure = errorOfReply(start ?? '');
+      if (failure !== undefined) return { unread: { name, reason: failure, mayHoldLog: true } };
       if (isOwnOutput(start ?? '')) return { unread: { name, reason: 'a report or a picture', mayHoldLog: false } };
       const found = findSignalLayout(start ?? '', file.chunks, roles);
       if (typeof found === 'string') return { unread: { name, reason: found, mayHoldLog: false } };
@@ -48,7 +51,8 @@ export function inspectFile(
       if (container?.kind === 'table' && products.statusCommandOf(start?.slice(0, 4096) ?? '') === undefined)
         checkTime(name, container.columns, lines, roles);
       if (container?.kind !== 'table') checkDates(name, lines, layout);
-      return { file: { name, path, layout }, start: start ?? '', signals };
+      const zoneMs = container === undefined ? findLocalZone(start ?? '') : undefined;
+      return { file: { name, path, layout: { ...layout, zoneMs } }, start: start ?? '', signals };
     }),
   );
   if (inspected.ok) return inspected.value;
@@ -56,7 +60,7 @@ export function inspectFile(
 }
 
 /** Returns undefined for a blank file. */
-function firstChunkOf({ chunks }: TextFile): string | undefined {
+export function firstChunkOf({ chunks }: TextFile): string | undefined {
   for (const chunk of chunks) if (/[^\s\0]/.test(chunk)) return chunk;
   return undefined;
 }

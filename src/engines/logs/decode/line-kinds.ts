@@ -63,7 +63,7 @@ export class LineKinds {
     const kind = this.kindOf(head, hash, before, undefined);
     if (this.kinds.size >= CACHED_MAX) this.kinds.clear();
     this.kinds.set(keyOf(kind), kind);
-    if (!kind.shape.isHeading && !kind.shape.mayHaveClusterId) {
+    if (!kind.shape.isHeading && !kind.shape.mayHaveClusterId && kind.shape.statePatterns.length === 0) {
       const message = borrowMessage(head);
       this.words?.learn(message, (variation) => keepsMessage(head, kind, withVariables(message, variation, '0')));
     }

@@ -22,7 +22,8 @@ export function layoutOfObjects(lines: readonly ObjectLine[], base: LineLayout):
   const lineKeys = entries.flatMap(({ text, keys }) => (text === undefined ? [] : [keys.message as string]));
   const isCollected = lineKeys.length > MAJORITY_SHARE * entries.length;
   const isExport = isCollected || base.container !== undefined;
-  const sourceField = base.roles?.fields.source ?? findSourceField(entries, isExport, base);
+  const isLabeled = entries.some(({ keys }) => COLLECTOR_LABEL.test(keys.source ?? ''));
+  const sourceField = base.roles?.fields.source ?? findSourceField(entries, isExport || isLabeled, base);
   const lineField = isCollected ? lineKeys.find((key, index) => entries[index]?.fields.has(key)) : undefined;
   // Plain rows are read as fast as a program's own JSON lines.
   const isPlain = entries.every(({ text, keys, fields }) => {
@@ -34,12 +35,15 @@ export function layoutOfObjects(lines: readonly ObjectLine[], base: LineLayout):
     return text === undefined && keys.container === undefined && isNamed;
   });
   if ((isExport && !isPlain) || assignsRoles(base.roles))
-    return { ...base, hasEnvelopes: true, lineField, sourceField };
+    return { ...base, isLabeled, hasEnvelopes: true, lineField, sourceField };
   const example = entries.findIndex(({ fields }) => fields.has(sourceField ?? ''));
   if (sourceField === undefined || example < 0) return base;
   const sourcePlace = placeOf(sourceField, (entries[example] as Envelope).fields, (lines[example] as ObjectLine).text);
-  return { ...base, sourceField, sourcePlace };
+  return { ...base, isLabeled, sourceField, sourcePlace };
 }
+
+/** A program does not put its pod under these keys. */
+const COLLECTOR_LABEL = /(?:^|\.)(?:kubernetes|k8s)[._]/;
 
 /** The message of a row may be a line of its own, with pairs such as `status=500`, although it has no timestamp. */
 function withMessagesAsLines(entries: readonly Envelope[]): readonly Envelope[] {

@@ -31,7 +31,10 @@ export function peerOf({ message, cause }: Pick<LogRecord, 'message' | 'cause'>)
 }
 
 export function peerIn(text: string): string | undefined {
-  const searched = text.slice(0, SEARCHED_LENGTH_MAX);
+  // NGINX appends its client, and its own name and address.
+  const searched = text
+    .slice(0, SEARCHED_LENGTH_MAX)
+    .replaceAll(/, client: \S+, server: [^,]*|(?<="), (?:host|referrer): "[^"]*"/g, '');
   for (const form of FORMS) {
     const { host, port } = form.exec(searched)?.groups ?? {};
     if (host !== undefined) return port === undefined ? host : `${host}:${port}`;

@@ -5,6 +5,9 @@ import type { DecodedLine } from './line-decoder.ts';
 /** A program writes all lines of a record at once, but a collector may date each of them. */
 const RECORD_SPAN_MS = 1000;
 
+/** A command that a server runs writes its error between the server's own records. */
+const COMMAND_ERROR = /^[a-z][\w./-]{1,40}: (?:cannot|can't|could not|failed|unable) /;
+
 export class RecordBoundary {
   private isOpen = false;
   private program = '';
@@ -37,10 +40,12 @@ export class RecordBoundary {
   }
 
   /** `elapsedMs` is NaN in a log without timestamps. */
-  private belongsToRecord({ head, kind, groups }: DecodedLine, elapsedMs: number): boolean {
-    const { stackPart, isCrash, beginsWithLevel, object } = kind.shape;
+  private belongsToRecord({ head, kind, groups, envelopes }: DecodedLine, elapsedMs: number): boolean {
+    const { stackPart, isCrash, beginsWithLevel, object, statePatterns, text } = kind.shape;
     const isOtherProgram = head.program !== this.program && head.program !== '';
     if (object !== undefined || Math.abs(elapsedMs) > RECORD_SPAN_MS || isOtherProgram) return false;
+    // A collector dates each line, so an entry with a level and without its time is a program's own record.
+    if (!head.hasCollectorTime && envelopes.some(({ keys }) => keys.level !== undefined)) return false;
     if (stackPart === 'frame') return !this.isJson || head.messageAt === head.end;
     if (this.isJson) return false;
     if (head.hasTimestamp) {
@@ -50,6 +55,8 @@ export class RecordBoundary {
     }
     if (isCrash) return this.isAlarming;
     if (stackPart !== undefined) return true;
+    if (head.hasCollectorTime && statePatterns.length > 0) return false;
+    if (!this.isAlarming && !this.isInStackTrace && COMMAND_ERROR.test(text)) return false;
     return (this.isDated || this.isInStackTrace) && !beginsWithLevel && groups === undefined;
   }
 }

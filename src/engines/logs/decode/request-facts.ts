@@ -9,7 +9,7 @@ import { textOf } from '../syntax/fields.ts';
 import { type FieldPlace, fieldsOfJson, placeOf, valueOffset } from '../syntax/json-line.ts';
 import type { LineLayout } from '../syntax/layout.ts';
 import { borrowMessage } from '../syntax/line-head.ts';
-import { shapeText } from '../syntax/message-shape.ts';
+import { SHAPE_LENGTH_MAX, shapeText } from '../syntax/message-shape.ts';
 import { durationMsOf, numberOf, statusOf, unitMsOf } from '../syntax/roles.ts';
 import { rolesInText, type TextRoles } from '../syntax/text-fields.ts';
 import type { DecodedLine } from './line-decoder.ts';
@@ -78,6 +78,8 @@ const HINT =
 const FROM_ENVELOPES: Reader = ({ envelopes }) => (envelopes.length === 0 ? undefined : outerFactsOf(envelopes));
 
 function planFor(line: DecodedLine, layout: LineLayout, isFrequent: boolean): Reader {
+  // A shape has only the beginning of a long line.
+  if (line.head.end - line.head.messageAt > SHAPE_LENGTH_MAX) return recordOf;
   if (!HINT.test(line.kind.shape.text)) return FROM_ENVELOPES;
   const { head, kind, shapeHash, level, rest, isMasked } = line;
   // The envelopes differ among the lines of a kind.

@@ -3,6 +3,7 @@
 import { formatTimestamp } from '../../../kernel/calendar.ts';
 import { maskCredentials } from '../../../kernel/credentials/mask.ts';
 import type { RawLine } from '../input/log-parts.ts';
+import type { Fields } from '../syntax/fields.ts';
 import { messageOf, ownLineOf } from '../syntax/line-head.ts';
 import { type DecodedLine, LineDecoder } from './line-decoder.ts';
 import { LineKinds } from './line-kinds.ts';
@@ -46,10 +47,14 @@ export interface QuotedLine {
   readonly further: readonly string[];
   readonly cause: string | undefined;
   readonly peer: string | undefined;
+  /** The time as the line has it, without its zone. */
+  readonly writtenMs: number | undefined;
+  readonly fields: Fields;
 }
 
 export function quotedLineOf(raw: RawLine | undefined, following: Following = []): QuotedLine {
-  if (raw === undefined) return { text: '', further: [], cause: undefined, peer: undefined };
+  if (raw === undefined)
+    return { text: '', further: [], cause: undefined, peer: undefined, writtenMs: undefined, fields: new Map() };
   const texts = textsOf(following);
   const line = decode(raw);
   const record = recordOf(line, raw.layout, texts);
@@ -58,7 +63,14 @@ export function quotedLineOf(raw: RawLine | undefined, following: Following = []
     further: [line.rest, ...texts].filter((text) => text !== '').flatMap((text) => text.split('\n')),
     cause: record.continuation === undefined ? undefined : record.cause,
     peer: peerOf(record),
+    writtenMs: writtenMsOf(line),
+    fields: record.fields,
   };
+}
+
+function writtenMsOf({ head }: DecodedLine): number | undefined {
+  const { ms, hasZone, zoneMs } = head.hasTimestamp ? head.timestamp : head.collectorTime;
+  return head.hasTimestamp || head.hasCollectorTime ? ms + (hasZone ? zoneMs : 0) : undefined;
 }
 
 function textOf({ head, envelopes, groups, kind, level }: DecodedLine, { text, layout }: RawLine): string {

@@ -8,11 +8,13 @@ import type { LogFormat } from '../model/log-format.ts';
 import { openEnvelope } from '../syntax/envelope.ts';
 import { type StackPart, stackPartOf } from '../syntax/exception.ts';
 import { parseObject } from '../syntax/fields.ts';
-import { type FieldPlace, fieldsOfJson, objectStart, placeOf } from '../syntax/json-line.ts';
+import { type FieldPlace, fieldsOfJson, messageOfJson, objectStart, placeOf } from '../syntax/json-line.ts';
 import { isCrash, type LineLevel, leadingLevelOf, levelIn } from '../syntax/level.ts';
 import { SHAPE_LENGTH_MAX, shapeText } from '../syntax/message-shape.ts';
 import { findRoles, levelOfField, scaleOf } from '../syntax/roles.ts';
 import { mayBeHeading } from '../syntax/section.ts';
+import type { StatePattern } from '../syntax/state-changes.ts';
+import { statePatternsOf } from '../syntax/state-changes.ts';
 import { mayHaveClusterId } from './patterns/cluster-id.ts';
 import { type IndexedRow, indexRows, rowsFor } from './patterns/row-index.ts';
 
@@ -34,6 +36,8 @@ export interface MessageShape {
   /** Whether the message may be a section heading. */
   readonly isHeading: boolean;
   readonly mayHaveVersion: boolean;
+  /** The changes of state that the message may report. */
+  readonly statePatterns: readonly StatePattern[];
 }
 
 interface ObjectShape {
@@ -81,6 +85,7 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
         mayHaveClusterId: mayHaveClusterId(text),
         isHeading: mayBeHeading(text),
         mayHaveVersion: /\b(?:version|start(?:ing|ed))\b/i.test(masked),
+        statePatterns: statePatternsOf((objectAt === 0 ? messageOfJson(text)?.text : undefined) ?? text),
       };
       if (shapes.size >= SHAPES_MAX) shapes.clear();
       shapes.set(key, shape);

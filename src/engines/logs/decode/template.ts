@@ -47,9 +47,14 @@ const WORDS_MAX = 40;
 
 /** A run of masks, such as an address, a duration or a list of numbers, becomes one mask. */
 export function masked(message: string): string {
-  const text = shapeText(message.trim()).replaceAll(/<\*>(?:(?:[-.:/+_]|, ?)<\*>)+/g, '<*>');
-  const words = text.split(' ', WORDS_MAX + 1);
-  return words.length > WORDS_MAX ? `${words.slice(0, WORDS_MAX).join(' ')} …` : text;
+  // NGINX appends the client, the request and the referrer to each error.
+  const text = shapeText(message.trim().replace(/, client: \S+, server: .*/s, '')).replaceAll(
+    /<\*>(?:(?:[-.:/+_]|, ?)<\*>)+/g,
+    '<*>',
+  );
+  // A logger pads its columns with spaces.
+  const words = text.split(/ +/, WORDS_MAX + 1);
+  return words.length > WORDS_MAX ? `${words.slice(0, WORDS_MAX).join(' ')} …` : words.join(' ');
 }
 
 /** A word that says what went wrong distinguishes two errors, however many such words a position has. */

@@ -28,8 +28,8 @@ interface Column {
 const OUTER_TIMESTAMP = String.raw`(?:\d{13}\t)?"?(?<time>\d{4}-\d\d-\d\d[T ][\d:.,]+\d(?:Z|[+-]\d\d:?\d\d)?)"?[,;\s]`;
 const LABELS = String.raw`\{(?<labels>(?:[\w.]+="(?:[^"\\]|\\.)*"(?:, ?)?)*)\} *`;
 
-/** stern reports each container that it follows, and journalctl the range of the journal. */
-const NOTICE = /^[+-] \S+(?: \S+)? › \S+$|^-- .* --$/;
+/** stern and Compose report each container that they follow, and journalctl the range of the journal. */
+const NOTICE = /^[+-] \S+(?: \S+)? › \S+$|^-- .* --$|^Attaching to |^\S+ exited with code \d+/;
 
 /** The second timestamp in PostgreSQL's csvlog is the start of the session, so the first is not a collector's. */
 const CSVLOG = /^\d{4}-\d\d-\d\d [\d:.]+ [A-Z\d+-]{2,6},.*,[\da-f]{8}\.[\da-f]+,\d+,/;

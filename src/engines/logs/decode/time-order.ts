@@ -32,10 +32,10 @@ export class OrderCheck {
     return Number.isNaN(ms) ? lastMs : ms;
   }
 
-  /** The rows of a table or a document have no order of their own, so one jump is enough there. */
-  isUnordered(isContainer: boolean, isComplete: boolean): boolean {
+  /** The records of an export have no order of their own, so one jump is enough there. */
+  isUnordered(isExport: boolean, isComplete: boolean): boolean {
     const { forward, backward, jumps } = this;
-    if (isContainer && jumps > 0) return true;
+    if (isExport && jumps > 0) return true;
     if (!isComplete && forward + backward < STEPS_MIN) return false;
     return backward > forward || (jumps >= JUMPS_MIN && jumps >= JUMP_SHARE_MIN * (forward + backward));
   }
@@ -66,6 +66,7 @@ interface WriterState {
   lastPlace: number;
   /** Forward steps minus backward steps. */
   trend: number;
+  steps: number;
 }
 
 /** Collects the time of every line, in 24 bytes each. */
@@ -87,12 +88,14 @@ export class TimeOrder {
   add(head: LineHead, place: number): void {
     let writer = this.writers.get(head.writer);
     if (writer === undefined) {
-      writer = { lastMs: Number.NaN, lastPlace: 0, trend: 0 };
+      writer = { lastMs: Number.NaN, lastPlace: 0, trend: 0, steps: 0 };
       this.writers.set(` ${head.writer}`.slice(1), writer);
     }
     const ms = orderTimeOf(head);
     if (!Number.isNaN(ms)) {
-      writer.trend += Math.sign(ms - writer.lastMs) || 0;
+      const step = Math.sign(ms - writer.lastMs) || 0;
+      writer.trend += step;
+      writer.steps += Math.abs(step);
       writer.lastMs = ms;
       writer.lastPlace = place;
     }
@@ -112,7 +115,9 @@ export class TimeOrder {
   /** Returns the places, oldest line first. If the newest line came first, it also did among lines with one time. */
   sort(): Uint32Array {
     const { places, times, anchors } = this;
-    const direction = [...this.writers.values()].reduce((sum, { trend }) => sum + trend, 0) < 0 ? -1 : 1;
+    const sumOf = (key: 'trend' | 'steps'): number =>
+      [...this.writers.values()].reduce((sum, each) => sum + each[key], 0);
+    const direction = 2 * sumOf('trend') < -sumOf('steps') ? -1 : 1;
     const order = Uint32Array.from(places.keys()).sort(
       (a, b) =>
         (times[a] as number) - (times[b] as number) ||

@@ -69,6 +69,20 @@ const OTLP_START = /\{\s*"resourceLogs"\s*:/y;
 /** An exporter writes the labels of a group before its entries. */
 const OTLP_GROUP = /\{\s*"(?:resourceLogs|resource|scope|logRecords)"\s*:/y;
 
+/** `kubectl cluster-info dump` writes lists of objects, and then the log of each container. */
+const OTHER_OBJECTS = /\{\s*"kind":\s*"(?!Event)\w+List"/y;
+const POD_LOG = /==== START logs for container /y;
+
+function* podLogEntries(cursor: JsonCursor): Generator<FileEntry> {
+  const [, container, pod] = /container (\S+) of pod \S+\/(\S+)/.exec(cursor.takeLine() ?? '') ?? [];
+  for (;;) {
+    const { line } = cursor;
+    const [text, end] = cursor.takeLine()?.split('==== END logs for container ') ?? ['', ''];
+    if (text) yield { line, object: { kubernetes: { pod_name: pod, container_name: container }, line: text } };
+    if (end !== undefined) return;
+  }
+}
+
 /** OTLP may mix spans and samples with logs. */
 function isSignalKey(key: string): boolean {
   return key === 'resourceSpans' || key === 'resourceMetrics';
@@ -93,9 +107,16 @@ class DocumentReader {
       const scope = { inherited: {}, names: [], depth: 0, isElement: false, isInList: false };
       this.reply.startPage();
       if (cursor.peek() === '[') yield* this.readList(cursor, scope);
+      else if (cursor.startsWith(OTHER_OBJECTS)) this.skipObjects(cursor);
       else if (cursor.peek() === '{') yield* this.readObject(cursor, scope);
+      else if (cursor.startsWith(POD_LOG)) yield* podLogEntries(cursor);
       else if (!cursor.skipLine(COMMENT_LINE)) this.damage(cursor);
     }
+  }
+
+  private skipObjects(cursor: JsonCursor): void {
+    if (cursor.take(STRING_LENGTH_MAX) === undefined) this.damage(cursor);
+    this.reply.skip("Kubernetes' objects other than events");
   }
 
   /** Nothing after this point can be read. */

@@ -50,6 +50,16 @@ export class JsonCursor {
     return true;
   }
 
+  /** Returns the rest of the line without its end, or undefined at the end of the input. */
+  takeLine(): string | undefined {
+    while (!this.text.includes('\n', this.at) && this.load(LINE_LENGTH_MAX));
+    if (this.at === this.text.length) return undefined;
+    const end = this.text.indexOf('\n', this.at) + 1 || this.text.length;
+    const line = this.text.slice(this.at, end).trimEnd();
+    this.advance(end);
+    return line;
+  }
+
   /** Returns the text of the next value. Leaves it, and returns undefined, if it is longer than `lengthMax` or cut off. */
   take(lengthMax: number): string | undefined {
     for (;;) {

@@ -1,5 +1,8 @@
 /** Reads what the reply of a log service says about its own completeness. */
 
+import { maskCredentials } from '../../../kernel/credentials/mask.ts';
+import { flatten, isObject, parseObject, textOf } from '../syntax/fields.ts';
+
 export interface Incompleteness {
   /** Completes "not analyzed: FILE (…)". */
   readonly reason: string;
@@ -21,6 +24,10 @@ export class Reply {
   /** A file may hold several pages, and the last one has no token. */
   startPage(): void {
     this.hasNextPage = false;
+  }
+
+  skip(what: string): void {
+    this.reason ??= what;
   }
 
   /** `path` omits the keys that only say "list of entries", such as `hits`. */
@@ -58,7 +65,22 @@ export function missingFrom(pages: readonly (Incompleteness | undefined)[], line
 export function isEmptyReply(text: string): boolean {
   return (
     text.length < 20_000 &&
-    /^\s*\{.*"(?:results?|events|hits|entries|rows)"\s*:\s*\[\s*\].*\}\s*$/s.test(text) &&
+    /^\s*\{.*"(?:results?|data|events|hits|entries|rows)"\s*:\s*\[\s*\].*\}\s*$/s.test(text) &&
     !/\[\s*[{["]|\d:\d\d:\d\d|"(?:msg|message)"/.test(text)
   );
+}
+
+/** Returns the error that Prometheus, Loki, Jaeger or Elasticsearch sent instead of data. */
+export function errorOfReply(text: string): string | undefined {
+  const reply =
+    text.length < 20_000 && /^\s*\{\s*"(?:status|data|error)"/.test(text) ? parseObject(text.trim()) : undefined;
+  if (reply === undefined || reply.data) return undefined;
+  const fields = flatten(Array.isArray(reply.errors) && isObject(reply.errors[0]) ? { error: reply.errors[0] } : reply);
+  const isReply = Object.keys(reply).every((key) => /^(?:status|data|errors?|errorType|total|limit|offset)$/.test(key));
+  const [message] = ['error', 'error.msg', 'error.reason', 'error.message'].flatMap(
+    (key) => textOf(fields.get(key)) ?? [],
+  );
+  return isReply && message
+    ? `the export failed, and holds only the server's error: ${maskCredentials(message).slice(0, 200)}`
+    : undefined;
 }

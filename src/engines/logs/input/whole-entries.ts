@@ -16,7 +16,7 @@ const HELD_LINES_MAX = 1000;
 
 export function findSplitLines(start: string): SplitLines | undefined {
   if (start.includes(' std') && /^\d{4}-\S+ std(?:out|err) [FP] /m.test(start.slice(0, LINE_LENGTH_MAX))) return 'cri';
-  return /^\{"log":".*","stream":"std/.test(start) ? 'docker' : undefined;
+  return /^\{"log": ?".*", ?"stream": ?"std/.test(start) ? 'docker' : undefined;
 }
 
 interface Part {

@@ -1,4 +1,4 @@
-/** Something that differs in one period from the rest of a service's logs, apart from the bursts of messages. */
+/** Something that differs in one period from the rest of a service's logs. */
 
 import type { CitedLine } from '../model/event.ts';
 import type { Span } from '../model/time-index.ts';
@@ -14,6 +14,9 @@ import type { Comparison, Share } from './compare.ts';
  * - `silent`: a busy source that logs nothing for a while
  */
 export type ChangeTrend = 'failed' | 'rejected' | 'slow' | 'missing' | 'slow_hop' | 'started' | 'ended' | 'silent';
+
+/** A log may end because its source is idle or was replaced, so these are no trouble by themselves. */
+export const LIFETIME_TRENDS: ReadonlySet<ChangeTrend> = new Set(['started', 'ended', 'silent']);
 
 export interface Change extends Span, Comparison {
   readonly trend: ChangeTrend;
@@ -32,6 +35,8 @@ export interface Change extends Span, Comparison {
   readonly slowdown?: number | undefined;
   /** The field value that separates the counted requests from the others of the period. */
   readonly only?: Separator | undefined;
+  /** Counted and other requests of the period, whose further fields may separate them too. */
+  readonly samples?: readonly [counted: readonly CitedLine[], others: readonly CitedLine[]];
   /** The error that is most often the first in the traces of the counted requests. */
   readonly firstError?: FirstError | undefined;
   /** The same change in other services, at the same time. */
@@ -43,7 +48,8 @@ export interface Change extends Span, Comparison {
 }
 
 export interface Separator {
-  readonly field: 'route' | 'source' | 'version';
+  /** `route`, `source`, `version`, or the name of another field. */
+  readonly field: string;
   readonly value: string;
   /** The requests with this value among the counted ones, and among the others. */
   readonly counted: Share;

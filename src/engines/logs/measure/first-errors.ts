@@ -29,8 +29,8 @@ export function findFirstErrors(table: RecordTable): FirstErrors {
   const traces = new Map<number, Failures>();
   let kept = 0;
   if (table.hasTraces)
-    table.scan(({ trace, message, timeMs, position, service, status, durationMs, isContinuation }) => {
-      const isError = message !== undefined && message.level >= 2;
+    table.scan(({ trace, message, template, timeMs, position, service, status, durationMs, isContinuation }) => {
+      const isError = message !== undefined && message.level >= 2 && template.hasWords;
       const isFailed = status >= 500 && durationMs >= 0;
       if (trace === 0 || isContinuation || !(isError || isFailed) || ++kept > FAILURES_MAX) return;
       const own = traces.get(trace) ?? { errors: [], requests: [] };

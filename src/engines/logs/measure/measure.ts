@@ -1,15 +1,18 @@
-/** Compares each service with its own past: its requests, its traces, and the lifetimes of its sources. */
+/** Counts the records of each service, and compares its requests, traces and sources with their own past. */
+
 import { overlapsPeriod } from '../model/period.ts';
 import { DETECTION_MS } from '../model/thresholds.ts';
 import type { RecordTable } from '../table/record-table.ts';
 import type { Change } from './change.ts';
+import type { RecordTotals } from './errors.ts';
+import { countRecords } from './errors.ts';
 import { type FirstErrors, findFirstErrors } from './first-errors.ts';
 import { collectRequests, findRequestChanges, type Requests } from './requests.ts';
 import { findSilences } from './silences.ts';
 import { findSourceChanges } from './sources.ts';
 import { findTraceChanges } from './trace-steps.ts';
 
-export interface Measurements {
+export interface Measurements extends RecordTotals {
   readonly table: RecordTable;
   readonly requests: Requests;
   readonly firstErrors: FirstErrors;
@@ -31,6 +34,7 @@ export function measure(table: RecordTable): Measurements {
     ...findSilences(table),
   ];
   return {
+    ...countRecords(table),
     table,
     requests,
     firstErrors,

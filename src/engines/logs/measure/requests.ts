@@ -1,11 +1,12 @@
 /** Finds the periods in which more requests of a service failed, were rejected or were slow than in the rest of its logs. */
 
+import type { CitedLine } from '../model/event.ts';
 import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS } from '../model/thresholds.ts';
 import type { Span } from '../model/time-index.ts';
 import type { RecordTable, RecordView } from '../table/record-table.ts';
 import { UNDATED } from '../table/scan-rows.ts';
 import type { Change, FirstError, Separator } from './change.ts';
-import { compare, endsInRecovery, findWindows, quantile, type Window } from './compare.ts';
+import { compare, countWhile, endsInRecovery, findWindows, quantile, type Window } from './compare.ts';
 import { DurationHistogram, SLOW } from './duration-histogram.ts';
 import type { FirstErrors, TraceError } from './first-errors.ts';
 import { versionAt } from './sources.ts';
@@ -95,6 +96,9 @@ export function collectRequests(table: RecordTable): Requests {
 /** Each change takes a scan of its period. */
 const CHANGES_MAX = 24;
 
+/** Fewer slow requests are the tail of another mix of traffic, unless one route, pod or version has them. */
+const SLOW_SHARE_MIN = 0.15;
+
 /** Returns one change for the services that have it at the same time, best first. */
 export function findRequestChanges(
   table: RecordTable,
@@ -103,11 +107,24 @@ export function findRequestChanges(
 ): readonly Change[] {
   const changes = requests.services
     .flatMap((own) =>
-      TRENDS.flatMap((trend) => windowsOf(own, trend).map((window) => ({ service: own.service, trend, window }))),
+      TRENDS.flatMap((trend) =>
+        windowsOf(own, trend).map((window, rank) => ({
+          service: own.service,
+          trend,
+          window,
+          isFirstFailure: trend === 'failed' && rank === 0,
+        })),
+      ),
     )
-    .sort((a, b) => b.window.score - a.window.score)
+    .sort(
+      (a, b) =>
+        Number(b.isFirstFailure) - Number(a.isFirstFailure) ||
+        b.window.score - a.window.score ||
+        b.window.count - a.window.count,
+    )
     .slice(0, CHANGES_MAX)
-    .map((found) => describe(found, table, requests, firstErrors));
+    .map((found) => describe(found, table, requests, firstErrors))
+    .filter(({ trend, count, of, only }) => trend !== 'slow' || only !== undefined || count >= SLOW_SHARE_MIN * of);
   const groups: Change[][] = [];
   for (const change of changes) {
     const group = groups.find(([first]) => first?.trend === change.trend && coincide(first, change));
@@ -122,11 +139,16 @@ function windowsOf({ times, hits }: ServiceRequests, trend: RequestTrend): reado
   const own = hits[trend];
   // A process is slow while it warms up.
   const isWarmUp = ({ untilMs }: Span): boolean => trend !== 'failed' && untilMs - (times[0] as number) < DETECTION_MS;
-  const windows = findWindows(times, own, false).filter((window) => !isWarmUp(window));
+  // Rejections that are routine vary with the mix of clients.
+  const isRoutine = ({ count, of }: Window): boolean =>
+    trend === 'rejected' && (2 * count < own.length || 2 * of > times.length);
+  const windows = findWindows(times, own, false).filter((window) => !isWarmUp(window) && !isRoutine(window));
   const isListed = trend === 'failed' ? own.length > 0 : trend === 'rejected' && 2 * own.length > times.length;
   if (windows.length > 0 || !isListed) return windows;
-  const whole = compare({ count: own.length, of: times.length }, { count: 0, of: 0 });
-  return [{ ...whole, fromMs: times[0] as number, untilMs: times.at(-1) as number, hits: [0, own.length] }];
+  const [fromMs, untilMs] = [own[0], own.at(-1)] as [number, number];
+  const of = countWhile(times, (ms) => ms <= untilMs) - countWhile(times, (ms) => ms < fromMs);
+  const baseline = { count: 0, of: times.length - of };
+  return [{ count: own.length, of, baseline, score: 0, isSignificant: false, fromMs, untilMs, hits: [0, own.length] }];
 }
 
 function coincide(one: Change, other: Change): boolean {
@@ -161,6 +183,14 @@ interface Found {
 
 /** More requests of a period add nothing to its description. */
 const SAMPLE_MAX = 20_000;
+
+/** The fields of this many counted and other requests are compared. */
+const FIELD_SAMPLE_MAX = 100;
+
+function evenly(records: readonly RecordView[], size: number): RecordView[] {
+  const stride = Math.ceil(records.length / size);
+  return records.toSorted((a, b) => a.timeMs - b.timeMs).filter((_, at) => at % stride === 0);
+}
 
 /** If every request of a period is slow, the ordinary ones around it show the usual duration. */
 function requestsAround(
@@ -224,6 +254,9 @@ function describe(
     usualMs: medianOf(others.length > 0 || trend !== 'slow' ? others : requestsAround(window, service, trendOf, table)),
     slowdown: quantile(counted.filter(({ bareDuration }) => bareDuration > 0).map(slowdownOf), 0.5),
     only: findSeparator(counted, others, table),
+    samples: [counted, others].map((records) =>
+      evenly(records, FIELD_SAMPLE_MAX).map(({ position }) => table.lineAt(position)),
+    ) as [CitedLine[], CitedLine[]],
     firstError: trend === 'slow' ? undefined : firstErrorOf(counted, firstErrors, table),
   };
 }
@@ -254,7 +287,7 @@ function findSeparator(
   others: readonly RecordView[],
   { incident }: RecordTable,
 ): Separator | undefined {
-  const fields: Readonly<Record<Separator['field'], (record: RecordView) => string>> = {
+  const fields: Readonly<Record<string, (record: RecordView) => string>> = {
     route: ({ route }) => route,
     version: ({ node, timeMs }) => versionAt(incident, node, timeMs) ?? '',
     source: ({ node }) => incident.writers[node]?.name ?? '',
@@ -267,7 +300,7 @@ function findSeparator(
     };
     const { score, isSignificant } = compare(shares.counted, shares.others);
     const isSeparator = value !== '' && isSignificant && same.length >= SEPARATED_SHARE_MIN * counted.length;
-    return isSeparator ? [{ score, separator: { field: field as Separator['field'], value, ...shares } }] : [];
+    return isSeparator ? [{ score, separator: { field, value, ...shares } }] : [];
   });
   return candidates.sort((a, b) => b.score - a.score)[0]?.separator;
 }

@@ -13,8 +13,11 @@ const PEER = words(
   'peers?|members?|leaders?(?:hip)?|followers?|primary|master|replicas?|replication|standby|wal stream|quorum',
   'raft|elections?|heartbeats?|votes?|controllers?|(?:to|from) node|gossip|failover',
 );
+const OUTGOING = /\bdial (?:tcp|udp|unix)\b|\b(?:Get|Post|Put|Patch|Delete) "https?:|connection refused|ECONNREFUSED/i;
 
 /** Logs with such a message are not called healthy until something explains it. */
 export const mentionsFailure = (text: string): boolean => FAILURE.test(text);
 /** A message about another member of a cluster may be a symptom of any failure of that member. */
 export const isAboutPeers = (text: string): boolean => PEER.test(text);
+/** The writer's own request to a server failed, which says nothing about the requests that it serves. */
+export const isClientError = (text: string): boolean => OUTGOING.test(text);

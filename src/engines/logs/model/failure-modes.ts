@@ -40,7 +40,7 @@ export const FAILURE_MODES = {
   leadership_transfer: 'leadership was transferred intentionally',
   planned_restart: 'nodes were restarted intentionally',
   healthy: 'these logs show no failure',
-  insufficient_evidence: 'the logs do not show what happened',
+  symptom: 'a message without a known cause, which rules out `healthy` and is never reported as a finding',
 } as const;
 
 export type FailureMode = keyof typeof FAILURE_MODES;
@@ -50,7 +50,7 @@ export const SEVERITY = { routine: 0, degradation: 1, outage: 2, dataLoss: 3 } a
 
 const SEVERITIES: Partial<Record<FailureMode, number>> = {
   healthy: SEVERITY.routine,
-  insufficient_evidence: SEVERITY.routine,
+  symptom: SEVERITY.routine,
   planned_restart: SEVERITY.routine,
   leadership_transfer: SEVERITY.routine,
   process_pause: SEVERITY.degradation,
@@ -75,7 +75,6 @@ export function severityOf(mode: FailureMode): number {
 
 /** Failure modes whose weak evidence also appears in healthy clusters. */
 export const SYMPTOM_MODES: ReadonlySet<FailureMode> = new Set<FailureMode>([
-  'insufficient_evidence',
   'quorum_loss',
   'dcs_unavailable',
   'replica_lost',

@@ -1,174 +1,239 @@
-/** Orders the measured changes and the bursts of messages as the rows of one digest. */
+/** Orders the totals of requests, the errors and the changes of state as rows, so that none hides another service. */
 
-import type { RankedBurst } from '../cluster/rank-bursts.ts';
 import type { Change } from '../measure/change.ts';
-import { mentionsFailure } from '../measure/vocabulary.ts';
+import type { ErrorGroup } from '../measure/errors.ts';
+import { byLevelAndCount } from '../measure/errors.ts';
+import type { Measurements } from '../measure/measure.ts';
+import { sampleOf } from '../measure/sorted-lines.ts';
+import type { StateHistory } from '../measure/state-histories.ts';
+import { findStartups, findStateHistories, isFailedExit } from '../measure/state-histories.ts';
+import type { CitedLine } from '../model/event.ts';
 import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS } from '../model/thresholds.ts';
-import { lastCauseIn } from '../syntax/exception.ts';
-import { levelIn } from '../syntax/level.ts';
+import type { Span } from '../model/time-index.ts';
+import { around } from '../model/time-index.ts';
+import type { LineTemplate } from '../table/message-groups.ts';
+import { mergeOrigins } from '../table/source-log.ts';
 import { UNDATED_MS } from '../table/timeline/log-times.ts';
+import type { LinkedError } from './linked-error.ts';
+import { linkError, linkExits } from './linked-error.ts';
+import type { RequestTotal } from './request-totals.ts';
+import { requestTotals } from './request-totals.ts';
 
-export interface MessageRow {
-  readonly head: RankedBurst;
-  /** The other messages that began with it, most relevant first. */
-  readonly others: readonly RankedBurst[];
+export interface ErrorRow {
+  /** `startup` has the errors that end with the startup of their source. */
+  readonly kind: 'error' | 'startup';
+  readonly head: ErrorGroup;
+  readonly others: readonly ErrorGroup[];
 }
 
-export type DigestRow = MessageRow | Change;
+export type DigestRow =
+  | ErrorRow
+  | { readonly kind: 'requests'; readonly total: RequestTotal }
+  | { readonly kind: 'state'; readonly history: StateHistory }
+  | { readonly kind: 'change'; readonly change: Change };
 
-export function isMessageRow(row: DigestRow): row is MessageRow {
-  return 'head' in row;
+export interface Digest {
+  /** Most relevant first. */
+  readonly rows: readonly DigestRow[];
+  readonly requests: readonly RequestTotal[];
+  readonly linked: LinkedError | undefined;
+  /** The error with the most records outside of startups, or else such a warning. */
+  readonly largest: ErrorGroup | undefined;
 }
 
-export function subjectOf(row: DigestRow | RankedBurst): RankedBurst | Change {
-  return 'head' in row ? row.head : row;
-}
+type Scored<Item> = readonly [Item, priority: number];
 
-/** Other rows are context: they say what else happened. A log may end because its source is idle or was replaced. */
-export function isTrouble(subject: RankedBurst | Change): boolean {
-  if ('message' in subject) return subject.isAlarming;
-  return subject.trend !== 'started' && subject.trend !== 'ended' && subject.trend !== 'silent';
-}
+const ROWS_MAX = 40;
+/** Joining compares the groups pairwise. */
+const GROUPS_MAX = 2000;
 
-/** Warnings and errors are listed even if they are no change. A burst, or a line without a level, counts by its words. */
-export function isNoteworthy({ message: { level, text }, trend, isAlarming, isSignificant }: RankedBurst): boolean {
-  if (trend === 'paused') return false;
-  return isAlarming || level > 0 || (mentionsFailure(text) && (isSignificant || levelIn(text) === undefined));
-}
-
-/** Many messages are new when traffic begins, so none of them stands out. */
-export const NOVEL_MESSAGES_MAX = 5;
-
-/** A message that is logged once per source, or that warns for a while. One that recurs rarely just happens to begin. */
-export function isNovel({ trend, count, message, nodes, isSignificant }: RankedBurst): boolean {
-  return trend === 'new' && count === message.count && (count === nodes.length || isSignificant);
-}
-
-const LEVEL_WEIGHTS = [0, 1, 3, 4] as const;
-
-/** Adds up the level, the novelty, an exception and the count. Few requests or traces weigh as much as an old error. */
-function weightOf(subject: RankedBurst | Change): number {
-  const ofCount = Math.min(2, Math.log10(Math.max(1, subject.count)));
-  if (!('message' in subject)) return isTrouble(subject) ? LEVEL_WEIGHTS[2] + ofCount : 0;
-  const { message, novelty } = subject;
-  if (!isNoteworthy(subject)) return 0;
-  const hasException = message.level > 0 && lastCauseIn(message.text) !== undefined;
-  return (
-    Math.max(1, LEVEL_WEIGHTS[message.level]) + 3 * Math.min(1, 2 * novelty) + 1.5 * Number(hasException) + ofCount
+export function buildDigest(measurements: Measurements, isClusterStartup: (line: CitedLine) => boolean): Digest {
+  const { groups, stateChanges, changes, table } = measurements;
+  const startups = findStartups(stateChanges, table.incident);
+  const isStarting = (line: CitedLine): boolean =>
+    startups.has(line.node, around(line.timeMs, 0)) || isClusterStartup(line);
+  const requests = requestTotals(measurements);
+  const [failures] = requests.filter(({ trend }) => trend === 'failed');
+  const all = findStateHistories(stateChanges);
+  const exitsOf = ({ changes: own }: StateHistory): number => own.filter(isFailedExit).length;
+  const ofExits = all
+    .filter((history) => exitsOf(history) > 0)
+    .sort((a, b) => exitsOf(b) - exitsOf(a))
+    .slice(0, LINKED_EXITS_MAX)
+    .flatMap((history) => linkExits(history, groups) ?? []);
+  const links = [failures && linkError(failures, groups), ...ofExits].filter((each) => each !== undefined);
+  const linked = new Set(links.map(({ group }) => group));
+  const listed = groups.filter((group) => isListed(group) || linked.has(group)).sort(byLevelAndCount);
+  const isStartup = (group: ErrorGroup): boolean =>
+    !linked.has(group) && group.fromMs !== UNDATED_MS && sampleOf(group, STARTUP_SAMPLES).every(isStarting);
+  const { true: ofStartups = [], false: errors = [] } = Object.groupBy(
+    listed,
+    (group) => `${isStartup(group)}` as const,
   );
-}
-
-/** A significant change of requests or traces is the impact, and comes before any message. */
-function byRelevance<Row extends DigestRow | RankedBurst>(rows: readonly Row[]): Row[] {
-  return rows
-    .map((row) => {
-      const subject = subjectOf(row);
-      const isImpact = !('message' in subject) && subject.isSignificant;
-      return { row, subject, impact: isImpact ? subject.score : 0, weight: weightOf(subject) };
-    })
-    .sort((a, b) => b.impact - a.impact || b.weight - a.weight || b.subject.score - a.subject.score)
-    .map(({ row }) => row);
-}
-
-const ROWS_MAX = 30;
-const TOGETHER_MS = 3000;
-const PAUSES_MAX = 1;
-/** The best rows of trouble come before the context of its onset, and the others after it. */
-const LEADING_ROWS = 2;
-const CONTEXT_ROWS = 2;
-
-/** Returns the rows, most relevant first. `outagesMs` are the beginnings of the worst outages. */
-export function digestRows(
-  bursts: readonly RankedBurst[],
-  changes: readonly Change[],
-  outagesMs: readonly number[],
-): readonly DigestRow[] {
-  const listed = bursts.filter((burst) => !burst.isStartup && (burst.trend !== 'steady' || isNoteworthy(burst)));
-  // The first error of the failed traces heads its row, instead of the errors of its callers.
-  const isFirstError = ({ message }: RankedBurst): number =>
-    Number(
-      changes.some(
-        ({ firstError }) =>
-          firstError?.message.text === message.text || message.text.startsWith(`${firstError?.message.text} `),
-      ),
-    );
-  const unplanned = byRelevance(listed.filter(({ maintenance }) => maintenance === undefined)).sort(
-    (a, b) => isFirstError(b) - isFirstError(a),
+  const errorRows = joinErrors(rankErrors(errors, linked).slice(0, GROUPS_MAX));
+  const onsetMs = (
+    failures?.periods.length ? failures.worst : errorRows.find(([{ head }]) => head.trend === 'new')?.[0].head
+  )?.fromMs;
+  // Jobs start all day, and logs often begin with the start of their processes.
+  const histories = all.filter(
+    ({ isDisruptive, trend, subject, untilMs }) =>
+      isDisruptive ||
+      trend === 'up' ||
+      (trend === 'started' && subject !== ''
+        ? isJustBefore(untilMs, onsetMs ?? Number.NaN)
+        : untilMs - (table.incident.fromMs ?? 0) > FIRST_START_MS),
   );
-  const [best] = byRelevance([...changes, ...unplanned].filter((each) => isTrouble(each) && each.trend !== 'steady'));
-  const onsetsMs = outagesMs.length > 0 || best === undefined ? outagesMs : [best.fromMs];
-  const isAtOnset = ({ fromMs, untilMs }: RankedBurst | Change, leadMs: number): boolean =>
-    onsetsMs.some((onsetMs) => fromMs < onsetMs + EDGE_MS && untilMs > onsetMs - leadMs);
-  const planned = listed.filter(({ maintenance, trend }) => maintenance !== undefined && trend !== 'paused');
-  const all = byRelevance<DigestRow>([
-    ...changes,
-    ...rowsOf(
-      unplanned.filter(({ trend }) => trend !== 'paused'),
-      ROWS_MAX,
-      (burst) => isAtOnset(burst, DETECTION_MS),
+  const scored: Scored<DigestRow>[] = [
+    ...requests.map((total) => [{ kind: 'requests', total }, priorityOfRequests(total)] as const),
+    ...changes
+      .filter(({ samples }) => samples === undefined)
+      .map((change) => [{ kind: 'change', change }, priorityOfChange(change)] as const),
+    ...errorRows,
+    ...inTurns(histories, (each) => priorityOfState(each, onsetMs)).map(
+      ([history, priority]) => [{ kind: 'state', history }, priority] as const,
     ),
-    // Idle clients pause too, so one pause is enough.
-    ...rowsOf(
-      unplanned.filter(({ trend }) => trend === 'paused').sort((a, b) => b.untilMs - b.fromMs - (a.untilMs - a.fromMs)),
-      PAUSES_MAX,
-      (burst) => isAtOnset({ ...burst, untilMs: burst.fromMs }, DETECTION_MS),
-    ),
-    ...[...Map.groupBy(planned, ({ maintenance }) => maintenance).values()].map(([head, ...others]) => ({
-      head: head as RankedBurst,
-      others,
-    })),
-  ]);
-  const trouble = all.filter((row) => isTrouble(subjectOf(row)));
-  const context = all.filter((row) => {
-    const subject = subjectOf(row);
-    if (isTrouble(subject)) return false;
-    if (!isMessageRow(row)) return isAtOnset(subject, ONE_INCIDENT_MS);
-    // A flood of a routine message that leads up to the trouble may show the load that caused it.
-    if (row.head.isSignificant && row.head.maintenance === undefined && isAtOnset(subject, DETECTION_MS)) return true;
-    return (
-      (row.head.maintenance !== undefined || isNovel(row.head)) &&
-      isAtOnset({ ...subject, untilMs: row.head.maintenance?.untilMs ?? subject.fromMs }, DETECTION_MS)
-    );
-  });
-  const ordered = [
-    ...trouble.slice(0, LEADING_ROWS),
-    // Single errors that follow a failure would displace the warning that has preceded it for long.
-    ...trouble
-      .filter((row) => isMessageRow(row) && row.head.isSignificant)
-      .sort((a, b) => subjectOf(a).fromMs - subjectOf(b).fromMs)
-      .slice(0, 1),
-    ...context.slice(0, CONTEXT_ROWS),
-    ...trouble,
-    ...context,
-    ...all.filter((row) => isMessageRow(row) && isNoteworthy(row.head)),
-    ...all.filter((row) => !isMessageRow(row) || row.head.maintenance !== undefined || row.head.trend === 'paused'),
+    ...startupRows(ofStartups).map((row) => [row, PRIORITY.startup] as const),
   ];
-  return [...new Set(ordered)].slice(0, ROWS_MAX);
+  const rows = scored.sort(([, a], [, b]) => b - a).map(([row]) => row);
+  return {
+    rows: rows.slice(0, ROWS_MAX),
+    requests,
+    linked: links[0],
+    largest: largestOf(errors, mergeOrigins(table.incident.logs).has('level')),
+  };
 }
 
-/** Each row takes the messages that begin with its head. A message that recurs heads only one row. */
-function rowsOf(
-  bursts: readonly RankedBurst[],
-  limit: number,
-  isAtOnset: (burst: RankedBurst) => boolean,
-): readonly MessageRow[] {
-  const rows: MessageRow[] = [];
-  const ordered = bursts.toSorted(
-    (a, b) =>
-      Number(b.isAlarming) - Number(a.isAlarming) ||
-      Number(isAtOnset(b)) - Number(isAtOnset(a)) ||
-      Number(isNoteworthy(b)) - Number(isNoteworthy(a)),
+/** Without an error, a message of failure competes with the warnings if it is known or a flood, or if no record has a level. */
+function largestOf(largestFirst: readonly ErrorGroup[], hasLevels: boolean): ErrorGroup | undefined {
+  const isKnown = ({ message }: LineTemplate): boolean => !hasLevels || (message?.types.size ?? 0) > 0;
+  const [first] = largestFirst.filter(({ level, templates }) => level !== 'failure' || [...templates].some(isKnown));
+  const flood = largestFirst.find(
+    ({ level, trend, count }) => level === 'failure' && trend === 'new' && count > FLOOD_RATIO * (first?.count ?? 1),
   );
-  for (let [head, ...rest] = ordered; head !== undefined && rows.length < limit; [head, ...rest] = rest) {
-    const { fromMs, message, trend } = head;
-    // Steady messages all begin with the logs.
-    const isTogether = (other: RankedBurst): boolean =>
-      fromMs !== UNDATED_MS &&
-      trend !== 'steady' &&
-      other.trend !== 'steady' &&
-      Math.abs(other.fromMs - fromMs) <= TOGETHER_MS;
-    rows.push({ head, others: rest.filter(isTogether) });
-    rest = rest.filter((other) => !isTogether(other) && other.message.text !== message.text);
+  return first?.level === 'error' ? first : (flood ?? first);
+}
+
+const PRECURSOR_COUNT_MIN = 10;
+const FLOOD_RATIO = 10;
+const LINKED_EXITS_MAX = 2;
+const STARTUP_SAMPLES = 50;
+const FIRST_START_MS = 5 * ONE_INCIDENT_MS;
+
+/** An informational line gets no row if it is single or routine. */
+function isListed({ level, count, trend, templates }: ErrorGroup): boolean {
+  return (
+    level !== 'failure' ||
+    (count > 1 && trend === 'new') ||
+    [...templates].some(({ levelName }) => levelName === undefined)
+  );
+}
+
+/** The row counts the errors of startups, or else their warnings. */
+function startupRows([head, ...others]: readonly ErrorGroup[]): ErrorRow[] {
+  if (head === undefined || head.level === 'failure') return [];
+  return [{ kind: 'startup', head, others: others.filter(({ level }) => level === head.level) }];
+}
+
+/** The linked errors come first, and then the largest error of each service before the second of any. */
+function rankErrors(largestFirst: readonly ErrorGroup[], linked: ReadonlySet<ErrorGroup>): Scored<ErrorGroup>[] {
+  const largest = new Set([...Map.groupBy(largestFirst, ({ service }) => service).values()].map(([group]) => group));
+  // What began well before the largest error, and kept recurring, is not one of its symptoms.
+  const onsetMs = largestFirst[0]?.trend === 'new' ? largestFirst[0].fromMs : Number.NaN;
+  const precedes = ({ trend, count, fromMs, untilMs }: ErrorGroup): boolean =>
+    trend === 'new' &&
+    count >= PRECURSOR_COUNT_MIN &&
+    fromMs < onsetMs - DETECTION_MS &&
+    untilMs > onsetMs - DETECTION_MS;
+  const ranked = inTurns(
+    largestFirst.filter((group) => !linked.has(group)),
+    (group) => Math.max(priorityOfError(group), precedes(group) ? PRIORITY.precursor : 0),
+    (group) => largest.has(group),
+  );
+  return [...[...linked].map((group) => [group, PRIORITY.linked] as const), ...ranked.sort(([, a], [, b]) => b - a)];
+}
+
+/** Each further row of a service loses priority. It loses more for each earlier row that begins with it, as in a cascade. */
+function inTurns<Item extends Span & { readonly service: string }>(
+  items: readonly Item[],
+  priorityOf: (item: Item) => number,
+  isFirst: (item: Item) => boolean = () => false,
+): Scored<Item>[] {
+  return [...Map.groupBy(items, ({ service }) => service).values()].flatMap((own) =>
+    own
+      .sort((a, b) => Number(isFirst(b)) - Number(isFirst(a)) || priorityOf(b) - priorityOf(a))
+      .map((item, turn) => {
+        const together = own
+          .slice(0, Math.min(turn, ROWS_MAX))
+          .filter(({ fromMs }) => Math.abs(fromMs - item.fromMs) < DETECTION_MS);
+        const loss =
+          turn === 0 ? 0 : PRIORITY.secondTurn + Math.log2(turn) / 2 + Math.log2(Math.max(1, together.length));
+        return [item, priorityOf(item) - loss] as const;
+      }),
+  );
+}
+
+const TOGETHER_MS = 1500;
+
+/** The messages of one event have the same service, count and period. One exception or message may hit several services. */
+function joinErrors(groups: readonly Scored<ErrorGroup>[]): Scored<ErrorRow>[] {
+  const rows: Scored<{ kind: 'error'; head: ErrorGroup; others: ErrorGroup[] }>[] = [];
+  for (const [group, priority] of groups) {
+    const row = rows.find(
+      ([{ head }]) =>
+        head.text === group.text ||
+        (head.service === group.service &&
+          head.fromMs !== UNDATED_MS &&
+          Math.abs(head.count - group.count) <= head.count / 20 &&
+          Math.max(Math.abs(head.fromMs - group.fromMs), Math.abs(head.untilMs - group.untilMs)) < TOGETHER_MS),
+    );
+    if (row === undefined) rows.push([{ kind: 'error', head: group, others: [] }, priority]);
+    else row[0].others.push(group);
   }
   return rows;
+}
+
+/** The order of the kinds of rows. */
+const PRIORITY = {
+  failures: 30,
+  linked: 25,
+  impact: 20,
+  precursor: 12,
+  error: 10,
+  disruption: 9,
+  exception: 7,
+  warn: 7,
+  startup: 5,
+  failure: 4.5,
+  context: 3,
+  secondTurn: 3.3,
+} as const;
+
+/** An error gains less than `secondTurn` for its count, for being new and for an exception. */
+function priorityOfError({ level, count, trend, hasException }: ErrorGroup): number {
+  return (
+    PRIORITY[level] + Math.min(1.5, Math.log10(count) / 2) + (trend === 'steady' ? 0 : 1.2) + (hasException ? 0.5 : 0)
+  );
+}
+
+function priorityOfRequests({ trend, periods }: RequestTotal): number {
+  if (trend === 'failed') return PRIORITY.failures;
+  return periods.length === 0 ? PRIORITY.context : trend === 'slow' ? PRIORITY.impact : PRIORITY.warn;
+}
+
+function priorityOfChange({ trend, version, isReplacement }: Change): number {
+  if (trend === 'missing' || trend === 'slow_hop') return PRIORITY.impact;
+  return trend === 'silent' || version !== undefined || (trend === 'ended' && !isReplacement)
+    ? PRIORITY.warn
+    : PRIORITY.context;
+}
+
+function priorityOfState({ trend, isDisruptive, changes }: StateHistory, onsetMs = Number.NaN): number {
+  const isBefore = changes.some(({ line }) => isJustBefore(line.timeMs, onsetMs));
+  const isFailure = trend !== 'stopped' && trend !== 'schema';
+  return (isDisruptive ? PRIORITY.disruption + (isFailure ? 3 : 0) : PRIORITY.context) + (isBefore ? 3 : 0);
+}
+
+/** A change may also be logged a moment after its effect. */
+export function isJustBefore(timeMs: number, onsetMs: number): boolean {
+  return timeMs !== UNDATED_MS && timeMs > onsetMs - 5 * ONE_INCIDENT_MS && timeMs <= onsetMs + EDGE_MS;
 }

@@ -82,11 +82,11 @@ test.each(
 )('%s is not reported as healthy once it contains an unrecognized error', (_, { logs }) => {
   for (const error of ['2099-01-01T00:00:00Z ERROR flux vent jammed', 'panic: flux vent jammed']) {
     const [first, ...others] = logs as [(typeof logs)[number]];
-    const { findings, unexplained } = diagnoseMutation({
+    const { findings, measurements } = diagnoseMutation({
       name: 'error',
       logs: [{ ...first, text: `${first.text}\n${error}` }, ...others],
     });
     expect(findings[0]?.mode).not.toBe('healthy');
-    expect(unexplained.some(({ message }) => message.text.includes('flux vent jammed'))).toBe(true);
+    expect(measurements.groups.some(({ text }) => text.includes('flux vent jammed'))).toBe(true);
   }
 });

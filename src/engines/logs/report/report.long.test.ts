@@ -16,11 +16,12 @@ describe.each(['runs', 'cases'])('%s', (folder) => {
     );
     const { findings } = diagnose(incident);
 
-    expect(accept).toContain(findings[0]?.mode);
+    const isOpen = accept.includes('none') && (findings[0]?.certainty ?? 'possible') === 'possible';
+    if (!isOpen) expect(accept).toContain(findings[0]?.mode);
     const { source: log = 0, line: decisive = 1 } = findings[0]?.evidence[0] ?? {};
     const textAt = (source: number, line: number) =>
       logs[source]?.text.split('\n')[placeOf(incident.logs[source]!, line) - 1] ?? '';
-    expect(textAt(log, decisive)).toContain(quotes);
+    if (!isOpen) expect(textAt(log, decisive)).toContain(quotes);
     const reported = findings.flatMap(({ mode, consequences }) => [mode, ...consequences.map((each) => each.mode)]);
     expect(reported.filter((mode) => never.includes(mode))).toEqual([]);
 

@@ -5,7 +5,7 @@ const TYPE = String.raw`(?:[\w$]+(?:\.|::))*(?:[A-Z][\w$]*)?(?:Exception|Error|T
 const EXCEPTION_LINE = new RegExp(String.raw`^(?:Exception in thread "[^"]*" |Uncaught )?${TYPE}(?: \[\w+\])?(?::|$)`);
 /** Some loggers pad a short level with a space, which indents nothing. */
 const STACK_LINE =
-  /^\s(?!(?:INFO|WARN) )|^[^\p{L}\p{N}_]*$|^at \S+ ?[(:]|^\.\.\. \d+ |^Caused by: |^File "|^goroutine \d+ \[|^During handling of the above|^The above exception was|\b(?:DETAIL|HINT|STATEMENT|CONTEXT|QUERY): {2}/u;
+  /^\s(?!(?:INFO|WARN) |\s{0,3}(?:crit|error|warning|notice|info|debug): )|^[^\p{L}\p{N}_]*$|^at \S+ ?[(:]|^\.\.\. \d+ |^Caused by: |^File "|^goroutine \d+ \[|^During handling of the above|^The above exception was|\b(?:DETAIL|HINT|STATEMENT|CONTEXT|QUERY): {2}/u;
 const TRACEBACK = 'Traceback (most recent call last)';
 
 /**
@@ -24,13 +24,23 @@ export function stackPartOf(message: string): StackPart | undefined {
 const CAUSE_LENGTH_MAX = 500;
 const ANY_EXCEPTION = new RegExp(String.raw`(?<![\w$.:/])${TYPE}(?: \[\w+\])?(?=: \S|:?$)`, 'g');
 const CAUSE_LINE = /^\s*(?:Caused by: |\[cause\]: |---> )(.+)/;
+/** Rails writes the message in parentheses, after the tags of the request. */
+const RAILS_EXCEPTION = /(?:^|\] |-- : )((?:[A-Z]\w*::[A-Z][\w:]*|[A-Z]\w*Error) \(.*?)(?::$|$)/m;
 const FRAME = /^\s*(?:at |File "|\.\.\. |Suppressed: )/;
+
+export function isFrame(line: string): boolean {
+  return FRAME.test(line);
+}
 
 /** Returns the exception at the end of the chain of causes, such as `KeyError: 'tax_rate'`. */
 export function lastCauseIn(text: string): string | undefined {
-  if (!/Exception|Error|Throwable|Traceback|Caused by|^panic: /m.test(text)) return undefined;
+  if (!/Exception|Error|Throwable|Traceback|Caused by|^panic: |::[A-Z]\w+ \(/m.test(text)) return undefined;
   const lines = text.split('\n').map((line) => line.slice(0, 4 * CAUSE_LENGTH_MAX).trimEnd());
-  const cause = pythonCauseIn(lines) ?? statedCauseIn(lines) ?? firstExceptionIn(lines);
+  const cause =
+    pythonCauseIn(lines) ??
+    statedCauseIn(lines) ??
+    RAILS_EXCEPTION.exec(lines.slice(0, 3).join('\n'))?.[1] ??
+    firstExceptionIn(lines);
   return cause?.trim().slice(0, CAUSE_LENGTH_MAX);
 }
 

@@ -28,9 +28,9 @@ const NAMES: Readonly<Record<FieldRole, string>> = {
     'servicename service app appkubernetesioname k8spodapp appname application applicationname cloudrolename ' +
     'approlename syslogidentifier systemdunit',
   level:
-    'level severitytext levelname loglevel severity lvl l s errorseverity severitynumber detectedlevel priority status',
+    'level severitytext levelname loglevel severity severitylevel lvl l s errorseverity severitynumber detectedlevel priority status',
   message:
-    'msg message m mt renderedmessage shortmessage event log line textpayload raw body content logmessage logentry text',
+    'msg message m mt renderedmessage shortmessage event log line textpayload raw body content logmessage logentry text resultdescription',
   trace: 'traceid trace tr requestid reqid xrequestid correlationid',
   status: 'statuscode status responsecode httpstatus httpstatuscode responsestatus downstreamstatus',
   duration:

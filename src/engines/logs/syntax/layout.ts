@@ -19,6 +19,8 @@ export interface LineLayout {
   readonly headingLines?: number | undefined;
   /** The JSON lines come from a collector or a container, so each one is parsed for its source, time and line. */
   readonly hasEnvelopes?: boolean | undefined;
+  /** A collector has labeled the entries with their pod, so they come from a store that keeps no order. */
+  readonly isLabeled?: boolean | undefined;
   /** The field that holds the program's own line in most entries. */
   readonly lineField?: string | undefined;
   readonly sourceField?: string | undefined;
@@ -26,6 +28,8 @@ export interface LineLayout {
   readonly sourcePlace?: FieldPlace | undefined;
   /** The collector's clock contradicts the programs' own timestamps, as after a replay, so it dates no line. */
   readonly ignoresCollector?: boolean | undefined;
+  /** The zone of the times that have none, if other lines or files show it. */
+  readonly zoneMs?: number | undefined;
   readonly roles?: AssignedRoles | undefined;
 }
 

@@ -39,9 +39,9 @@ const WORD = new RegExp(
 /** `E | `, `E0224 03:15`, `F260607 16:21`, `E NETWORK [`, `"s":"E"`, .NET's `fail: `; Redis marks warnings with `#`. */
 const LETTER =
   /(?:^|\s)([DIWECF])(?= \| |\d{4,8} \d\d:| {1,2}[A-Z_-]{1,12} {1,9}\[)|"s": ?"([DIWEF])"|(?:^| )(#) |^(trce|dbug|fail): /;
-/** Monolog writes its channel before the level. Logback's own status lines mention other levels after theirs. */
+/** Monolog and Celery write a channel before the level. Logback's own status lines mention other levels after theirs. */
 const CHANNEL =
-  /(?:^|\] )[\w-]+\.(DEBUG|INFO|NOTICE|WARNING|ERROR|CRITICAL|ALERT|EMERGENCY): | \|-(INFO|WARN|ERROR) in /;
+  /(?:^|\] )[\w-]+\.(DEBUG|INFO|NOTICE|WARNING|ERROR|CRITICAL|ALERT|EMERGENCY): | \|-(INFO|WARN|ERROR) in |^\s*[\w.-]+\/(DEBUG|INFO|WARN|WARNING|ERROR|FATAL)\b/;
 /** Crash messages, which have no level. */
 const CRASH =
   /^\s*(?:panic:|fatal error:|Traceback |thread .{1,40} panicked|Out of memory|.{0,20}oom-kill|.{0,20}segmentation violation)/i;
@@ -84,9 +84,13 @@ function levelAfterLongWords(line: string): LineLevel | undefined {
 function levelWordIn(text: string): LineLevel | undefined {
   const short = (LETTER.exec(text) ?? CHANNEL.exec(text))?.slice(1).join('');
   if (short !== undefined) return { name: NAMES.get(short.toLowerCase()) as LevelName, isExplicit: true };
-  const [, before = '', word, after = ''] = WORD.exec(text) ?? [];
+  const match = WORD.exec(text);
+  const [, before = '', word, after = ''] = match ?? [];
   if (word === undefined) return undefined;
-  const isExplicit = word === word.toUpperCase() || /[[<|=\t]/.test(before) || (before === '' && /[:\t]/.test(after));
+  const isExplicit =
+    word === word.toUpperCase() ||
+    /[[<|=\t]/.test(before) ||
+    (/^\s*$/.test(text.slice(0, match?.index) + before) && /[:\t]/.test(after));
   return { name: NAMES.get(word.toLowerCase()) as LevelName, isExplicit };
 }
 
@@ -119,6 +123,8 @@ export function levelOfValue(value: unknown, fieldName = 'level'): LevelName | u
     // Datadog calls the level `status`. The status of a test or a job is no level.
     return fieldName === 'status' && (word.length < 4 || word === 'fail') ? undefined : NAMES.get(word);
   }
+  // Application Insights counts from verbose to critical.
+  if (fieldName === 'severitylevel') return ASCENDING[number];
   if (fieldName === 'syslog') return PRIORITIES[number];
   // An application's own priority is a number, and journald's is a string.
   if (fieldName === 'priority') return typeof value === 'string' ? PRIORITIES[number] : undefined;

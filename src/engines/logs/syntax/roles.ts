@@ -77,7 +77,8 @@ function fits(role: FieldRole, key: string, value: unknown, fields: Fields): boo
       return typeof value === 'string' && /^[A-Z]{3,7}$/.test(value);
     case 'trace':
       // A tracer writes zeros outside of a trace, and NGINX writes a dash.
-      return /[^0-]/.test(textOf(value) ?? '');
+      // Each process of Fastify counts its requests from `req-1`.
+      return /^(?!req-\w{1,6}$).*[^0-]/.test(textOf(value) ?? '');
     case 'message':
       return typeof value === 'string';
     default:

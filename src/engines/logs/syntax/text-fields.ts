@@ -16,8 +16,12 @@ export function isLogfmt(line: string): boolean {
   return LOGFMT.test(line);
 }
 
+/** An object after a prefix may be a payload or a peer's reply, so it counts only if it begins like a request. */
+const REQUEST_OBJECT =
+  /(?<=^[^{]{1,300})\{(?=[^{]{0,300}"(?:method|path|url|route|httpMethod|requestPath)":)(?=.{0,2000}"status(?:_?[cC]ode)?":)/;
+
 export function pairsIn(text: string): Map<string, unknown> {
-  const objectAt = objectStart(text);
+  const objectAt = Math.max(objectStart(text), text.endsWith('}') ? text.search(REQUEST_OBJECT) : -1);
   const object = objectAt < 0 ? undefined : parseObject(text.slice(objectAt));
   if (object !== undefined) return flatten(object);
   const fields = new Map<string, unknown>();

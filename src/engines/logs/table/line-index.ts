@@ -12,6 +12,7 @@ import { generalized, TEMPLATE_RULES, type Template } from '../decode/template.t
 import { traceHashOf } from '../decode/word-places.ts';
 import type { EventType } from '../model/event.ts';
 import type { Level, LevelName } from '../syntax/level.ts';
+import type { StateChange } from '../syntax/state-changes.ts';
 import { VariableWords } from '../syntax/variable-words.ts';
 
 export interface IndexedTemplate extends Template {
@@ -20,6 +21,9 @@ export interface IndexedTemplate extends Template {
   readonly failure: number;
   /** A `request` logs no error of its own. A `detail`, such as a stack frame, belongs to the line before it. */
   readonly role: 'message' | 'request' | 'detail' | 'blank';
+  /** The last exception in the further lines of an entry that has several, masked like the text. */
+  readonly cause?: string | undefined;
+  readonly change?: StateChange | undefined;
 }
 
 export interface Templates {
@@ -98,7 +102,13 @@ export class LineIndex implements LineTable {
   readonly buffers: SharedArrayBuffer[] = [];
   readonly templates = {
     entries: LEVELS.map(
-      (): IndexedTemplate => ({ text: '', error: '', levelName: undefined, failure: 0, role: 'message' }),
+      (level): IndexedTemplate => ({
+        text: '',
+        error: '',
+        levelName: ([undefined, 'warn', 'error', 'fatal'] as const)[level],
+        failure: 0,
+        role: 'message',
+      }),
     ),
     levels: [...LEVELS],
     types: new Map<number, Set<EventType | 'identity'>>(),
@@ -113,9 +123,17 @@ export class LineIndex implements LineTable {
 
   templateOf(template: IndexedTemplate, level: Level): number {
     const { entries, levels } = this.templates;
-    const { levelName, failure, role } = template;
+    const { levelName, failure, role, cause = '', change } = template;
     const [text, error] = [generalized(template.text, this.words), generalized(template.error, this.words)];
-    const key = [text, error, levelName, failure, role].join('\n');
+    const key = [
+      text,
+      error,
+      generalized(cause, this.words),
+      levelName,
+      failure,
+      role,
+      change && JSON.stringify(change),
+    ].join('\n');
     const numbers = this.templateNumbers[level] as Map<string, number>;
     const known = numbers.get(key);
     if (known !== undefined) return known;
@@ -128,8 +146,9 @@ export class LineIndex implements LineTable {
     numbers.set(key, entries.length);
     levels.push(level);
     // A slice of the line would keep its whole block in memory.
-    const [ownText = '', ownError = ''] = key.split('\n', 2);
-    return entries.push({ ...template, text: ownText, error: ownError }) - 1;
+    const [ownText = '', ownError = '', ownCause] = key.split('\n', 3);
+    const own = { text: ownText, error: ownError, cause: ownCause || undefined, change: structuredClone(change) };
+    return entries.push({ ...template, ...own }) - 1;
   }
 
   addType(template: number, type: EventType | 'identity'): void {

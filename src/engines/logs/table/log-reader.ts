@@ -10,18 +10,22 @@ import { matchPattern } from '../decode/patterns/pattern.ts';
 import type { IndexedRow } from '../decode/patterns/row-index.ts';
 import { serviceOf } from '../decode/record.ts';
 import { type RequestFacts, requestFactsOf } from '../decode/request-facts.ts';
+import { masked } from '../decode/template.ts';
 import { OrderCheck } from '../decode/time-order.ts';
 import { stemOf } from '../input/log-origins.ts';
 import { type EventType, HEURISTIC_STATEMENT, NO_DETAILS } from '../model/event.ts';
 import { StringPool } from '../model/string-pool.ts';
+import { lastCauseIn } from '../syntax/exception.ts';
 import { nameOf, ROLES, type Role } from '../syntax/field-names.ts';
 import { messageOfJson } from '../syntax/json-line.ts';
 import type { LineLayout } from '../syntax/layout.ts';
 import { type Level, severityOf } from '../syntax/level.ts';
 import { agreesWithCollector, borrowMessage, type LineHead, messageOf } from '../syntax/line-head.ts';
 import type { AssignedRoles } from '../syntax/roles.ts';
+import { stateChangeIn } from '../syntax/state-changes.ts';
 import { EventList } from './event-list.ts';
 import type { IndexedTemplate, LineIndex } from './line-index.ts';
+import { OVERFLOW_TEMPLATES } from './line-index.ts';
 import { type MutableWriter, Writers } from './log-writers.ts';
 import { servicesOf } from './service.ts';
 import type { LogContent, LogWriter } from './source-log.ts';
@@ -58,6 +62,7 @@ export class LogReader {
   private traced = 0;
   private examples = 0;
   private hasCredentials = false;
+  private adoptedZoneMs: number | undefined;
 
   constructor(source: number, index: LineIndex, name: string) {
     this.source = source;
@@ -76,6 +81,7 @@ export class LogReader {
     const { head } = line;
     const { shape } = line.kind;
     const writer = this.writers.writerOf(line, ++this.lines);
+    writer.lines++;
     writer.orderMs = this.order.add(head, writer.orderMs);
     const isContinuation = writer.boundary.continues(line);
     const mayUseCollector = !isContinuation && layout.ignoresCollector !== true;
@@ -83,7 +89,8 @@ export class LogReader {
     if (hasTimestamp) {
       this.timestamped++;
       const time = head.hasTimestamp && !isStartTime(head) ? head.timestamp : head.collectorTime;
-      const zoneMs = time.hasZone ? undefined : layout.roles?.zoneMs;
+      const zoneMs = time.hasZone ? undefined : (layout.roles?.zoneMs ?? (layout.zoneMs || undefined));
+      if (zoneMs !== undefined && layout.roles?.zoneMs === undefined) this.adoptedZoneMs = zoneMs;
       const movedMs = tick(
         writer.clock,
         zoneMs === undefined ? time : { ...time, ms: time.ms - zoneMs, zoneMs, hasZone: true },
@@ -129,7 +136,19 @@ export class LogReader {
     }
     const isExample = this.lines <= FIRST_LINES || isNew;
     if (isExample && !isContinuation) this.addOrigins(line, layout);
-    return template;
+    return line.rest === '' && kind.shape.statePatterns.length === 0 ? template : this.refined(template, line, level);
+  }
+
+  /** The lines of one kind differ in their further lines, and in the subject of their change of state. */
+  private refined(template: number, { head, kind, rest }: DecodedLine, level: Level): number {
+    const { statePatterns, object } = kind.shape;
+    const own = borrowMessage(head);
+    const text = (object && statePatterns.length > 0 ? messageOfJson(own)?.text : undefined) ?? own;
+    const change = stateChangeIn(text, head.program, statePatterns);
+    const cause = rest === '' ? undefined : lastCauseIn(`${own}\n${rest}`);
+    const entry = this.index.templates.entries[template];
+    if (entry === undefined || template < OVERFLOW_TEMPLATES || (change ?? cause) === undefined) return template;
+    return this.index.templateOf({ ...entry, change, cause: cause && masked(cause) }, level);
   }
 
   private addRequest(facts: RequestFacts | undefined, program: string, writer: MutableWriter): void {
@@ -209,6 +228,7 @@ export class LogReader {
       levels,
       origins,
       hasCredentials,
+      adoptedZoneMs: this.adoptedZoneMs,
       writers,
       events: this.events.events,
       aliases: [...this.aliases.values()],
@@ -283,7 +303,8 @@ function asInstancesOf(service: string, writers: readonly LogWriter[]): readonly
   );
 }
 
-const DETAIL = /^\s{2,}|^\t|^[^\p{L}\p{N}_]*$|^\s*(?:at |\.\.\. )|\b(?:DETAIL|HINT|STATEMENT|CONTEXT|QUERY): {2}/u;
+const DETAIL =
+  /^\s{2,}(?!\s|(?:crit|error|warning|notice|info|debug): )|^\t|^[^\p{L}\p{N}_]*$|^\s*(?:at |\.\.\. )|\b(?:DETAIL|HINT|STATEMENT|CONTEXT|QUERY): {2}/u;
 
 function roleOf(shape: string, isRequest: boolean): IndexedTemplate['role'] {
   if (shape.trim() === '') return 'blank';

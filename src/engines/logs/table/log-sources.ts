@@ -10,12 +10,14 @@ import { type FileLocation, fileLocationOf, type LogFile } from '../input/log-pa
 import { asCopyOf, filesOf, type ListedLog, listLogs, type UnreadFile } from '../input/open-logs.ts';
 import { missingFrom } from '../input/reply.ts';
 import type { SignalFile } from '../input/signals/signal-files.ts';
+import type { LineLayout } from '../syntax/layout.ts';
 import type { AssignedRoles } from '../syntax/roles.ts';
 import { failNotALog, isCommandOutput, isDocument } from './file-kind.ts';
 import { LineIndex } from './line-index.ts';
-import { findOverlaps } from './overlapping-logs.ts';
+import { findCopies, findOverlaps } from './overlapping-logs.ts';
 import { type ReadLogOptions, type ReadStep, readLog, readLogFiles } from './read-log.ts';
 import { type Limit, ReadingLimits } from './reading-limits.ts';
+import { findLogsInUtc, sharedZoneOf } from './shared-zone.ts';
 import { readSignals, type Signals } from './signals/read-signals.ts';
 import type { SourceLog } from './source-log.ts';
 import { describeStatusOutput } from './status-output.ts';
@@ -62,26 +64,53 @@ export function withFiles(parsed: ParsedLogs, files: TextFiles): LogSources {
   };
 }
 
+/** Sorts `n2` before `n10`. */
+function sortKeyOf({ name }: ListedLog): string {
+  return name.replaceAll(/\d+/g, (digits) => digits.padStart(20, '0'));
+}
+
 function parseLogs(input: LogInput, context: LogContext, index: LineIndex): ParsedLogs {
   const { files, budget } = context;
   const roles = assignedRolesOf(input);
   const skipped: UnreadFile[] = [];
-  const listed = joinExports(listLogs(input, files, budget, skipped), context, roles);
-  const parsed = parseListed(input, listed, context, { index, roles, unread: [...skipped] });
+  const given = listLogs(input, files, budget, skipped);
+  // No result may depend on the order of the paths.
+  const sorted = input.paths === undefined ? given : given.toSorted((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
+  let listed = joinExports(sorted, context, roles);
+  const zoneMs = sharedZoneOf(listed, files);
+  const inUtc = new Set<string>();
+  const parse = (some: readonly ListedLog[]): ParsedLogs => {
+    index.truncate(0);
+    const zoneOf = (name: string): number | undefined => (inUtc.has(name) ? undefined : zoneMs);
+    return parseListed(input, some, context, { index, roles, zoneOf, unread: [...skipped] });
+  };
+  let parsed = parse(listed);
+  if (parsed.truncated.size === 0) for (const name of findLogsInUtc(parsed.logs, zoneMs)) inUtc.add(name);
+  const copies =
+    parsed.truncated.size === 0 && input.paths !== undefined
+      ? findCopies(parsed.logs, index)
+      : new Map<string, string>();
+  for (const [name, original] of copies) skipped.push({ name, mayHoldLog: false, ...asCopyOf(original) });
+  listed = listed.filter(({ name }) => !copies.has(name));
+  if (inUtc.size + copies.size > 0) parsed = parse(listed);
   if (parsed.truncated.size > 0) return parsed;
   const overlaps = findOverlaps(parsed.logs, (source) => listed[source]?.node === undefined, index, files);
   const joined = [...Map.groupBy([...listed.keys()], (source) => overlaps[source]).values()];
   if (joined.length === listed.length) return parsed;
-  index.truncate(0);
-  const exports = joined.map((sources) => asOneExport(sources.map((source) => listed[source] as ListedLog)));
-  return parseListed(input, exports, context, { index, roles, unread: skipped });
+  // The longest file gives the log its name.
+  const linesOf = (source: number): number => parsed.logs[source]?.lines ?? 0;
+  const exports = joined.map((sources) => ({
+    ...asOneExport(sources.map((source) => listed[source] as ListedLog)),
+    name: (listed[sources.reduce((a, b) => (linesOf(a) > linesOf(b) ? a : b))] as ListedLog).name,
+  }));
+  return parse(exports);
 }
 
 function parseListed(
   input: LogInput,
   listed: readonly ListedLog[],
   context: LogContext,
-  { index, roles, unread }: Pick<ReadState, 'roles' | 'unread'> & { readonly index: LineIndex },
+  { index, ...given }: Pick<ReadState, 'roles' | 'zoneOf' | 'unread'> & { readonly index: LineIndex },
 ): ParsedLogs {
   const { files, budget } = context;
   const sizes = listed.map((log) =>
@@ -89,7 +118,8 @@ function parseListed(
   );
   const limits = new ReadingLimits(budget, sizes);
   const options = { formats: context.products.formatsFor(input.system), index };
-  const state: ReadState = { context, options, roles, limits, unread, truncated: new Map(), signalFiles: [] };
+  const { roles, unread } = given;
+  const state: ReadState = { ...given, context, options, limits, truncated: new Map(), signalFiles: [] };
   const read = listed.map((log, source) => parseLog(log, source, state));
   const signals = readSignals(state.signalFiles, roles, context, unread);
   const isRefused = unread.some(({ nextStep, failure }) => nextStep !== undefined || failure !== undefined);
@@ -122,6 +152,8 @@ interface ReadState {
   readonly context: LogContext;
   readonly options: ReadLogOptions;
   readonly roles: AssignedRoles | undefined;
+  /** The zone of a log's times that state none. */
+  readonly zoneOf: (name: string) => number | undefined;
   readonly limits: ReadingLimits;
   readonly unread: UnreadFile[];
   readonly truncated: Map<number, Limit>;
@@ -146,7 +178,10 @@ function parseLog(listed: ListedLog, source: number, state: ReadState): ParsedLo
     if ('signals' in result && result.signals !== undefined) state.signalFiles.push(result.signals);
     return 'file' in result ? [result] : [];
   });
-  const files = inspected.map(({ file }) => file);
+  const files = inspected.map(({ file }): LogFile => {
+    const layout: LineLayout = file.layout;
+    return { ...file, layout: { ...layout, zoneMs: layout.zoneMs ?? state.zoneOf(name) } };
+  });
   const runStep = limitedSteps(files, source, state);
   const log = readLogFiles({ name, files, mayOverlap: listed.mayOverlap }, context.files, source, {
     ...options,

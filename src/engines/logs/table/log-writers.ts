@@ -15,7 +15,10 @@ export interface MutableWriter extends LogWriter {
   readonly systems: Map<string, number>;
   service: string;
   hasSeveralServices: boolean;
-  readonly versions: LogWriter['versions'][number][];
+  readonly versions: (LogWriter['versions'][number] & { readonly isAnnounced: boolean })[];
+  /** The numbers of all its lines, and of those with a version. */
+  lines: number;
+  versionLines: number;
   lastLine: number;
   /** The time of its last line, for `OrderCheck`. */
   orderMs: number;
@@ -31,6 +34,9 @@ const VERSION = /(?:^|[\s{,])"?(?:service\.|app\.)?version(?:=|": ?)"?([\w.+-]{1
 const STARTED_VERSION = /\b[Ss]tart(?:ing|ed)(?: [\w.-]+){0,2},? \(?(?:version:? v?|v)(\d[\w.+-]{0,59}(?<!\.))/;
 /** A value that changes more often is the version of something else, such as a record or a client. */
 const VERSIONS_MAX = 5;
+/** A field is the version of its writer if a start announces it, or if many lines have it. */
+const ANNOUNCEMENT = /\b(?:start(?:ing|ed)|listening|booting|running|ready)\b/i;
+const VERSION_SHARE_MIN = 0.2;
 
 export class Writers {
   /** The number of writers and of their own names. */
@@ -71,25 +77,37 @@ export class Writers {
     else writer.hasSeveralServices ||= writer.service !== service;
   }
 
-  addVersion({ versions, clock }: MutableWriter, message: string, line: number): void {
+  addVersion(writer: MutableWriter, message: string, line: number): void {
+    const { versions, clock } = writer;
     if (versions.length > VERSIONS_MAX) return;
     const [, version] = VERSION.exec(message) ?? (versions.length === 0 ? STARTED_VERSION.exec(message) : null) ?? [];
+    if (version !== undefined) writer.versionLines++;
     if (version === undefined || version === versions.at(-1)?.version) return;
-    versions.push({ version: this.strings.intern(version), afterMs: (clock.nowMs ?? 0) - (clock.firstMs ?? 0), line });
+    versions.push({
+      version: this.strings.intern(version),
+      afterMs: (clock.nowMs ?? 0) - (clock.firstMs ?? 0),
+      line,
+      isAnnounced: ANNOUNCEMENT.test(message),
+    });
   }
 
   finish(): readonly LogWriter[] {
     const writers = [...this.byName.values()];
     const names = shortNames(writers.map(({ name }) => name));
-    return writers.map(({ ownNames, systems, clock, lastLine, service, hasSeveralServices, versions }, index) => ({
-      name: names[index] as string,
-      ownNames,
-      systems,
-      clock,
-      service: hasSeveralServices ? '' : service,
-      versions: versions.length > VERSIONS_MAX ? [] : versions,
-      lastLine,
-    }));
+    return writers.map(
+      ({ ownNames, systems, clock, lastLine, service, hasSeveralServices, versions, lines, versionLines }, index) => ({
+        name: names[index] as string,
+        ownNames,
+        systems,
+        clock,
+        service: hasSeveralServices ? '' : service,
+        versions:
+          versions.length > VERSIONS_MAX
+            ? []
+            : versions.filter(({ isAnnounced }) => isAnnounced || versionLines >= VERSION_SHARE_MIN * lines),
+        lastLine,
+      }),
+    );
   }
 
   private named(name: string): MutableWriter {
@@ -126,6 +144,8 @@ function newWriter(name: string, number: number): MutableWriter {
     service: '',
     hasSeveralServices: false,
     versions: [],
+    lines: 0,
+    versionLines: 0,
     lastLine: 0,
     orderMs: Number.NaN,
     boundary: new RecordBoundary(),

@@ -3,6 +3,7 @@
 import { withVariableWords } from '../decode/template.ts';
 import type { EventType } from '../model/event.ts';
 import { type Level, levelIn } from '../syntax/level.ts';
+import type { IndexedTemplate } from './line-index.ts';
 import { type LineTable, OVERFLOW_TEMPLATES, type Templates } from './line-index.ts';
 import type { Incident } from './timeline/incident.ts';
 
@@ -21,6 +22,7 @@ export interface TemplateTexts {
   readonly templates: readonly string[];
   /** See `Message.text`. */
   readonly messages: readonly string[];
+  readonly errors: readonly string[];
 }
 
 export function textsOf({ entries }: Templates): TemplateTexts {
@@ -31,23 +33,43 @@ export function textsOf({ entries }: Templates): TemplateTexts {
     const level = levelName === undefined || levelIn(template)?.name === levelName ? '' : levelName.toUpperCase();
     return [level, template, texts[2 * number + 1], failure && `(status ${failure})`].filter(Boolean).join(' ');
   });
-  return { templates, messages };
+  return { templates, messages, errors: entries.map((_, number) => texts[2 * number + 1] as string) };
+}
+
+/** All that the index knows about the lines of a template. */
+export interface LineTemplate extends IndexedTemplate {
+  /** Undefined for a stack frame, and for a line that only reports a request. */
+  readonly message: Message | undefined;
+  /** See `Message.text`. */
+  readonly fullText: string;
+  /** False for a blank record, and for those beyond the limit on templates. */
+  readonly hasWords: boolean;
 }
 
 /** The lines beyond the limit on templates have nothing in common, so they are no message. */
-export function messagesByTemplate({ logs }: Incident): ReadonlyMap<LineTable, readonly (Message | undefined)[]> {
+export function templatesByTable({ logs }: Incident): ReadonlyMap<LineTable, readonly LineTemplate[]> {
   const messages = new Map<string, Message>();
-  const messagesOf = ({ templates }: LineTable): readonly (Message | undefined)[] =>
-    textsOf(templates).messages.map((text, template) => {
-      const { role } = templates.entries[template] ?? {};
-      const types = templates.types.get(template);
-      if (template < OVERFLOW_TEMPLATES || (role !== 'message' && !(role === 'request' && types))) return undefined;
-      const level = templates.levels[template] as Level;
-      const key = `${level} ${text}`;
-      const message = messages.get(key) ?? { text, level, types: new Set(), nodes: new Set(), count: 0 };
-      messages.set(key, message);
-      for (const type of types ?? []) message.types.add(type);
-      return message;
+  const messageOf = (text: string, template: number, { levels, types }: Templates): Message => {
+    const level = levels[template] as Level;
+    const key = `${level} ${text}`;
+    const message = messages.get(key) ?? { text, level, types: new Set(), nodes: new Set(), count: 0 };
+    messages.set(key, message);
+    for (const type of types.get(template) ?? []) message.types.add(type);
+    return message;
+  };
+  const templatesOf = ({ templates }: LineTable): readonly LineTemplate[] => {
+    const texts = textsOf(templates);
+    return templates.entries.map((entry, number) => {
+      const { role, levelName, failure, cause, change } = entry;
+      const [text = '', fullText = '', error = ''] = [texts.templates, texts.messages, texts.errors].map(
+        (all) => all[number],
+      );
+      const isMessage =
+        number >= OVERFLOW_TEMPLATES && (role === 'message' || (role === 'request' && templates.types.has(number)));
+      const message = isMessage ? messageOf(fullText, number, templates) : undefined;
+      const hasWords = /\p{L}/u.test(`${text}${error}`.replace(/\b(?:FATAL|ERROR|WARN) --/, ''));
+      return { role, levelName, failure, cause, change, text, error, fullText, hasWords, message };
     });
-  return new Map([...new Set(logs.map(({ rows }) => rows.table))].map((table) => [table, messagesOf(table)]));
+  };
+  return new Map([...new Set(logs.map(({ rows }) => rows.table))].map((table) => [table, templatesOf(table)]));
 }

@@ -2,10 +2,12 @@
  * Finds exports that share records. Two exports of one period overlap if one of them has the first records of the other,
  * so one scan of the index for those times finds all pairs.
  */
+
 import type { TextFiles } from '../../../kernel/call-services.ts';
 import { isExportName } from '../decode/export-files.ts';
 import { readLines } from '../input/log-parts.ts';
-import { CONTINUES, type IndexPage, type LineIndex, PAGE_ROWS, pageOf } from './line-index.ts';
+import { severityOf } from '../syntax/level.ts';
+import { CONTINUES, type IndexPage, type LineIndex, PAGE_ROWS, pageOf, TEMPLATE_SHIFT } from './line-index.ts';
 import type { SourceLog } from './source-log.ts';
 
 /** Two programs may log one identical line at one time, but hardly several. */
@@ -20,7 +22,8 @@ export function findOverlaps(
   files: TextFiles,
 ): readonly number[] {
   const groups = [...logs.keys()];
-  const candidates = groups.filter((source) => isFree(source) && isExport(logs[source] as SourceLog));
+  const hasErrorLog = logs.some(isErrorLog);
+  const candidates = groups.filter((source) => isFree(source) && (hasErrorLog || isExport(logs[source] as SourceLog)));
   if (candidates.length < 2) return groups;
   const pages = index.buffers.map(pageOf);
   const starts = candidates.map((source) => ({ source, rows: firstRows(logs[source] as SourceLog, pages) }));
@@ -59,6 +62,51 @@ export function findOverlaps(
   return groups;
 }
 
+/** Each output of a logger may read the clock again. */
+const COPY_DELAY_MS = 5;
+const ORIGINALS_MAX = 5;
+
+/**
+ * Returns the logs of errors whose every record is also in a log of their folder, with the name of that log. An output
+ * may word an error differently, so only the first must have the same template. Whole seconds would prove nothing.
+ */
+export function findCopies(logs: readonly SourceLog[], index: LineIndex): ReadonlyMap<string, string> {
+  const pages = index.buffers.map(pageOf);
+  const errorsOf = ({ rows: { from, until } }: SourceLog): { template: number; ms: number }[] => {
+    const errors = [];
+    for (let row = from; row < until; row++) {
+      const kind = valueAt(pages, 'kinds', row);
+      const template = kind >>> TEMPLATE_SHIFT;
+      if ((kind & CONTINUES) === 0 && severityOf(index.templates.entries[template]?.levelName) > 0)
+        errors.push({ template, ms: timeAt(pages, row) });
+    }
+    return errors;
+  };
+  const isCopyOf = (copy: SourceLog, original: SourceLog): boolean => {
+    const [copied, all] = [errorsOf(copy), errorsOf(original)];
+    let at = 0;
+    const isFound = ({ ms }: { readonly ms: number }): boolean => {
+      while ((all[at]?.ms ?? ms) < ms - COPY_DELAY_MS) at++;
+      return Math.abs((all[at++]?.ms ?? Number.NaN) - ms) <= COPY_DELAY_MS;
+    };
+    return (
+      copied.length >= SHARED_RECORDS &&
+      all.some(({ template }) => template === copied[0]?.template) &&
+      copied.every(isFound)
+    );
+  };
+  const isExact = ({ writers }: SourceLog): boolean => writers.every(({ clock }) => clock.resolutionMs < COPY_DELAY_MS);
+  return new Map(
+    logs
+      .filter((log) => isErrorLog(log) && isExact(log))
+      .flatMap((copy) => {
+        const others = logs.filter((other) => mayCopy(copy, other) && other.levels.errors >= copy.levels.errors);
+        const original = others.slice(0, ORIGINALS_MAX).find((other) => isCopyOf(copy, other));
+        return original ? [[copy.name, original.name] as const] : [];
+      }),
+  );
+}
+
 interface Row {
   readonly source: number;
   readonly row: number;
@@ -69,7 +117,19 @@ function isExport({ name, writers, timestamped }: SourceLog): boolean {
   return timestamped > 0 && (isExportName(name) || writers.some((writer) => writer.name !== ''));
 }
 
+/** A logger often copies the warnings and errors of its main file to a second one. */
+function isErrorLog({ levels, timestamped }: SourceLog): boolean {
+  return timestamped > 0 && levels.errors + levels.warnings >= timestamped;
+}
+
+function mayCopy(copy: SourceLog, original: SourceLog): boolean {
+  const folderOf = ({ name }: SourceLog): string => name.replace(/[^\\/]*$/, '');
+  return isErrorLog(copy) && !isErrorLog(original) && folderOf(copy) === folderOf(original);
+}
+
 function mayShareWriter(one: SourceLog, other: SourceLog): boolean {
+  if (mayCopy(one, other)) return true;
+  if (!isExport(one) || !isExport(other)) return false;
   const isNamed = (log: SourceLog): boolean => log.writers.some(({ name }) => name !== '');
   const isTable = (log: SourceLog): boolean => log.parts.some(({ layout }) => layout.container !== undefined);
   return isNamed(one) === isNamed(other) && (isNamed(one) || isTable(one) || one.traced > 0);

@@ -102,11 +102,12 @@ function readInOrder(
   const reading = { log, store, runStep, memory, decoder: new LineDecoder(kinds) };
   const firstRow = index.rows;
   const isContainer = log.files.some(({ layout }) => layout.container !== undefined);
+  const isExport = isContainer || log.files.some(({ layout }) => layout.isLabeled);
   const reader = new LogReader(source, index, log.name);
   const places: number[] = [];
   const overlap = log.mayOverlap === true ? new OverlapCheck() : undefined;
   const needsSorting = (isComplete: boolean): boolean =>
-    overlap?.isFound === true || reader.order.isUnordered(isContainer, isComplete);
+    overlap?.isFound === true || reader.order.isUnordered(isExport, isComplete);
   const scanned = scanFiles(reading, {
     pass: 'first',
     items: () => reader.items,

@@ -5,6 +5,8 @@ import type { CitedLine } from '../model/event.ts';
 import { isInPeriod, type Period } from '../model/period.ts';
 import type { Span } from '../model/time-index.ts';
 import type { Level } from '../syntax/level.ts';
+import { severityOf } from '../syntax/level.ts';
+import { findEchoedStatuses } from './echoed-statuses.ts';
 import {
   CONTINUES,
   type Endpoint,
@@ -16,7 +18,7 @@ import {
   TEMPLATE_SHIFT,
   WRITER_MASK,
 } from './line-index.ts';
-import { type Message, messagesByTemplate } from './message-groups.ts';
+import { type LineTemplate, type Message, templatesByTable } from './message-groups.ts';
 import {
   correctedMs,
   type IndexedRows,
@@ -40,6 +42,7 @@ export interface RecordView {
   service: number;
   /** Undefined for a stack frame, and for a line that only reports a request. */
   message: Message | undefined;
+  template: LineTemplate;
   isContinuation: boolean;
   /** The status of a request raises its level. */
   level: Level;
@@ -57,8 +60,7 @@ interface IndexedLog extends RowRange, IndexedRows {
   readonly source: number;
   /** The number of rows in the earlier logs. */
   readonly rowsBefore: number;
-  /** By template. */
-  readonly messages: readonly (Message | undefined)[];
+  readonly templates: readonly LineTemplate[];
   readonly endpoints: readonly Endpoint[];
   /** By endpoint; -1 if it names no service. */
   readonly services: readonly number[];
@@ -73,6 +75,7 @@ export class RecordTable {
   readonly incident: Incident;
   readonly lines: number;
   private readonly logs: readonly IndexedLog[];
+  private readonly echoes: ReadonlySet<number> = new Set();
 
   constructor(incident: Incident) {
     this.incident = incident;
@@ -93,10 +96,10 @@ export class RecordTable {
     }
     this.spanOfService = spans;
     const tables = new Map(
-      [...messagesByTemplate(incident)].map(([table, messages]) => {
-        const { buffers, templates, endpoints } = table;
+      [...templatesByTable(incident)].map(([table, templates]) => {
+        const { buffers, endpoints } = table;
         const services = endpoints.map(({ service }) => (service === '' ? -1 : numberOf(service)));
-        return [table, { pages: buffers.map(pageOf), levels: templates.levels, messages, endpoints, services }];
+        return [table, { pages: buffers.map(pageOf), levels: table.templates.levels, templates, endpoints, services }];
       }),
     );
     let rows = 0;
@@ -107,6 +110,9 @@ export class RecordTable {
       return [{ ...range, ...table, source, rowsBefore: rows - (range.until - range.from) }];
     });
     this.lines = rows;
+    const failures = [...tables.values()].flatMap(({ templates }) => templates.filter(({ failure }) => failure > 0));
+    if (new Set(failures.map(({ levelName }) => severityOf(levelName) >= 2)).size > 1)
+      this.echoes = findEchoedStatuses((visit) => this.scan(visit));
   }
 
   get hasRequests(): boolean {
@@ -126,6 +132,7 @@ export class RecordTable {
       node: 0,
       service: 0,
       message: undefined,
+      template: this.logs[0]?.templates[0],
       isContinuation: false,
       level: 0,
       status: 0,
@@ -134,7 +141,7 @@ export class RecordTable {
       bareDuration: 0,
       route: '',
     } as RecordView;
-    for (const log of this.logs) scanLog(log, serviceOfNode, view, visit, period);
+    for (const log of this.logs) scanLog(log, serviceOfNode, this.echoes, view, visit, period);
   }
 
   lineAt(position: number): CitedLine {
@@ -161,8 +168,9 @@ export class RecordTable {
 
 /** Every measurement passes each row through this loop, so it does not use `scanRows` and its second call per row. */
 function scanLog(
-  { pages, levels, messages, endpoints, services, rowsBefore, from, until, writers }: IndexedLog,
+  { pages, levels, templates, endpoints, services, rowsBefore, from, until, writers }: IndexedLog,
   serviceOfNode: readonly number[],
+  echoes: ReadonlySet<number>,
   view: RecordView,
   visit: (record: RecordView) => void,
   period: Period | undefined,
@@ -186,7 +194,9 @@ function scanLog(
       view.service = named < 0 ? (serviceOfNode[writer.node] as number) : named;
       view.isContinuation = (kind & CONTINUES) !== 0;
       view.status = request & ((1 << STATUS_BITS) - 1);
-      view.message = messages[kind >>> TEMPLATE_SHIFT];
+      if (view.status >= 400 && echoes.has(view.position)) view.status = 0;
+      view.template = templates[kind >>> TEMPLATE_SHIFT] as LineTemplate;
+      view.message = view.template.message;
       view.level = levels[kind >>> TEMPLATE_SHIFT] as Level;
       view.trace = (traces[at] as number) | 0;
       view.durationMs = duration - 1;

@@ -94,7 +94,7 @@ export function scanRows(
 }
 
 /** A longer record loses its further lines. */
-const RECORD_LINES_MAX = 2000;
+export const RECORD_LINES_MAX = 2000;
 /** Other writers may interleave this many lines with those of a record. */
 const INTERLEAVED_LINES_MAX = 2000;
 

@@ -31,6 +31,8 @@ export interface LogContent {
   readonly origins: ReadonlyMap<Role, ReadonlySet<string>>;
   /** Whether a line has a credential. */
   readonly hasCredentials: boolean;
+  /** The zone that times without one took from other lines. */
+  readonly adoptedZoneMs: number | undefined;
   /** One writer, unless a collector identifies several. */
   readonly writers: readonly LogWriter[];
   readonly events: readonly LogEvent[];

@@ -47,8 +47,8 @@ export function diagnoseMutation({ logs, formats = LOG_FORMATS, shifts = [] }: M
 
 /** A mismatch is `open` rather than `wrong` if the diagnosis itself is marked as uncertain. */
 export function gradeDiagnosis({ findings: [first] }: Interpretation, accept: readonly string[]): Verdict {
-  if (first === undefined || accept.includes(first.mode)) return 'right';
-  return first.mode !== 'insufficient_evidence' && first.certainty !== 'possible' ? 'wrong' : 'open';
+  if (accept.includes(first?.mode ?? 'none')) return 'right';
+  return first !== undefined && first.certainty !== 'possible' ? 'wrong' : 'open';
 }
 
 /** Removes the format row that matches the first line of evidence. */

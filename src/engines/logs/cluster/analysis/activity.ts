@@ -78,7 +78,7 @@ function activityOf(
     const fromMs = atMs - STOP_ANNOUNCED_MS;
     return ends.findLast(type, { fromMs, untilMs: atMs }, ({ timeMs }) => timeMs > fromMs);
   };
-  const restarts = restartsOf(ownEvents, log).map((start): Restart => {
+  const restarts = restartsOf(ownEvents, log).map((start, at, all): Restart => {
     const { timeMs: startMs } = start;
     const silenceWithin = (ms: number, fits: (silence: Span) => boolean): Span | undefined =>
       silences.findLast(
@@ -96,7 +96,10 @@ function activityOf(
     const downMs = lateStop?.timeMs ?? silence?.fromMs ?? startMs;
     const endMs = downMs + SILENCE_OVERLAP_MS;
     const [stop, crash] = [endBefore('shutdown_requested', endMs), endBefore('process_crashed', endMs)];
-    return { downMs, startMs, start, stop, crash };
+    // The stop of an earlier run does not end this one.
+    const isEarlier =
+      stop?.source === start.source && stop.line < (all[at - 1]?.line ?? 0) && all[at - 1]?.source === start.source;
+    return { downMs, startMs, start, stop: isEarlier ? undefined : stop, crash };
   });
   const hasYielded = ({ startMs }: Restart): boolean =>
     yieldEvents.has(ANY, { fromMs: startMs - YIELD_RESTART_MS, untilMs: startMs }, ({ timeMs }) => timeMs < startMs);

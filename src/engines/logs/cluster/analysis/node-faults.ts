@@ -9,13 +9,14 @@
  * A node without a log can be classified only by a refused connection or a shutdown that it announced to peers. Every
  * other absence is `unreachable`, for an unknown reason.
  */
-import type { Burst } from '../../measure/bursts.ts';
+
 import type { EventType } from '../../model/event.ts';
 import {
   DETECTION_MS,
   EDGE_MS,
   ISOLATION_REPORT_MS,
   NODES_MIN,
+  ONE_INCIDENT_MS,
   QUIET_END_MS,
   REPORTED_PAUSE_MIN_MS,
   ROLLING_RESTART_STEP_MS,
@@ -28,6 +29,7 @@ import { ANY, indexByTimestamp, indexSpans, type Span, TimeIndex, widened } from
 import { hostOf, type Incident, type IncidentEvent } from '../../table/timeline/incident.ts';
 import { type Absence, createObserverChecks, findAbsences, type ObserverChecks } from './absences.ts';
 import { type Activity, findActivities, type Restart } from './activity.ts';
+import type { Burst } from './bursts.ts';
 import { withCrashTimes } from './crash-times.ts';
 import { findLinks } from './links.ts';
 import { findPartitions } from './partitions.ts';
@@ -48,6 +50,8 @@ export interface NodeFault {
   readonly closed?: IncidentEvent;
   /** For a stop: no line reports it, but it is part of a rolling restart. */
   readonly isUnlogged?: true;
+  /** The node was removed from the cluster, and no longer counts toward its quorum. */
+  readonly isRemoved?: true;
 }
 
 export function findNodeFaults(incident: Incident, bursts: readonly Burst[]): readonly NodeFault[] {
@@ -67,7 +71,11 @@ export function findNodeFaults(incident: Incident, bursts: readonly Burst[]): re
       .filter(({ startMs }) => !detected.has(node, { fromMs: startMs - DETECTION_MS, untilMs: startMs }))
       .map((restart) => restartFault(node, restart, { fromMs: restart.downMs }, [])),
   );
-  const dated = withCrashTimes([...mergeDuplicates(classified), ...undetected], links, incident);
+  const dated = withCrashTimes(
+    withRemovals([...mergeDuplicates(classified), ...undetected], incident),
+    links,
+    incident,
+  );
   const all = findPartitions(dated, incident, bursts);
   // An address that matches no log is assumed to belong to a node that had a fault at that time, if there is one.
   const identified = indexSpans(
@@ -87,6 +95,20 @@ export function findNodeFaults(incident: Incident, bursts: readonly Burst[]): re
     all.filter((each) => !isExplained(each)).sort((a, b) => a.fromMs - b.fromMs),
     incident,
   );
+}
+
+/** A member that was removed while it ran has stopped as planned. One that had died before is no longer missing. */
+function withRemovals(faults: readonly NodeFault[], { events }: Incident): readonly NodeFault[] {
+  const removals = events.filter(
+    ({ type, details: { kind } }) => type === 'member_left' && (kind === 'member_removed' || kind === 'decommissioned'),
+  );
+  const byNode = Map.groupBy(removals, ({ about }) => about);
+  return faults.map((fault) => {
+    const removal = byNode.get(fault.node)?.find(({ timeMs }) => timeMs > fault.fromMs - ONE_INCIDENT_MS);
+    if (removal === undefined || Number.isFinite(fault.untilMs)) return fault;
+    const isPlanned = removal.timeMs < fault.fromMs + TIMESTAMP_RESOLUTION_MS;
+    return { ...fault, isRemoved: true, ...(isPlanned && { kind: 'stop', evidence: [removal, ...fault.evidence] }) };
+  });
 }
 
 /** Some servers log nothing when they are stopped. Crashes do not hit each node exactly once, and one at a time. */

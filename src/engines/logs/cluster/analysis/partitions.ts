@@ -4,11 +4,11 @@
  */
 
 import { namesOwnReason } from '../../decode/patterns/error-kind.ts';
-import type { Burst } from '../../measure/bursts.ts';
 import type { EventType } from '../../model/event.ts';
 import { DETECTION_MS, EDGE_MS, RECENT_START_MS, RECURRENCES_MIN, START_MS } from '../../model/thresholds.ts';
 import { around, hullOf, indexByTimestamp, indexSpans, type Span, widened } from '../../model/time-index.ts';
 import { hostOf, type Incident, type IncidentEvent } from '../../table/timeline/incident.ts';
+import type { Burst } from './bursts.ts';
 import { silencesOf } from './silences.ts';
 
 interface Fault extends Span {

@@ -1,11 +1,11 @@
 /** Finds the periods in which each node was starting or stopping. Connection errors are routine in both. */
 
-import type { Burst } from '../../measure/bursts.ts';
 import type { EventType } from '../../model/event.ts';
 import { EDGE_MS, SLOW_START_MS, START_MS, STOP_ANNOUNCED_MS } from '../../model/thresholds.ts';
 import { indexByTimestamp, indexSpans, type Span, since, type TimeIndex } from '../../model/time-index.ts';
 import type { Incident, IncidentEvent, NodeLog } from '../../table/timeline/incident.ts';
 import { findActivities, type Restart } from './activity.ts';
+import type { Burst } from './bursts.ts';
 
 interface Phase extends Span {
   readonly node: number;

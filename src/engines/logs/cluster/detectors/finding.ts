@@ -36,8 +36,6 @@ export interface Finding {
   readonly against?: readonly CitedLine[];
   /** `cause` only restates the cited lines, so it is true even if the failure mode is uncertain. */
   readonly isRestated?: true;
-  /** No detector found a cause, and `cause` says so. */
-  readonly isDefault?: true;
   /** A test injected the failure, so no other finding can be its cause. */
   readonly isInjected?: true;
 }

@@ -6,10 +6,9 @@
  */
 
 import { LONG_ABSENCE_MS, SIMULTANEOUS_MS } from '../../model/thresholds.ts';
-import { ANY, around, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../../model/time-index.ts';
+import { ANY, indexByTimestamp, indexSpans, type TimeIndex, widened } from '../../model/time-index.ts';
 import { type Contact, findContacts } from '../analysis/contacts.ts';
 import type { NodeFault } from '../analysis/node-faults.ts';
-import { createSuccessorFinder } from '../analysis/successors.ts';
 import { type Finding, type Situation, spanOf } from './finding.ts';
 import { formatNodes, formatSpan } from './wording.ts';
 
@@ -82,43 +81,18 @@ function pairOf(one: number, other: number): string {
 }
 
 /** The reports do not show whether the node died, stalled or was cut off, so the finding only restates them. */
-function unreachableFindings(situation: Situation): readonly Finding[] {
-  const { faults, events, names, writers } = situation;
-  const successorOf = createSuccessorFinder(situation);
+/** A member without a log that is unreachable for very long was probably removed without telling the cluster. */
+function unreachableFindings({ faults, events, names, writers }: Situation): readonly Finding[] {
   const longestAbsences = new Map<number, number>();
   for (const { about, details } of events)
     longestAbsences.set(about, Math.max(longestAbsences.get(about) ?? 0, details.durationMs ?? 0));
-  const unreachable = faults.filter(({ kind, apart }) => kind === 'unreachable' && apart.length > 0);
-  const byObservers = indexSpans(unreachable, ({ apart }) => apart.join(), situation.meter);
-  return unreachable.map((fault): Finding => {
-    const { node, apart, fromMs, untilMs, evidence } = fault;
-    const lost = byObservers.all(apart.join(), around(fromMs, SIMULTANEOUS_MS)).map((each) => each.node);
-    const name = formatNodes(lost, names);
-    const confirmWith =
-      node < writers.length ? `the network, disk and CPU of ${name}` : `the log of ${name} for that time`;
-    const common = {
-      basis: 'hint',
-      isRestated: true,
-      nodes: [...lost, ...apart],
-      fromMs,
-      untilMs,
-      confirmWith,
-    } as const;
+  return faults.flatMap(({ kind, node, apart, fromMs, untilMs, evidence }): Finding[] => {
     const absenceMs = node < writers.length ? 0 : (longestAbsences.get(node) ?? 0);
-    if (absenceMs > LONG_ABSENCE_MS) {
-      const cause = `${formatNodes([node], names)} has been unreachable for ${formatSpan(absenceMs)}, but is still a cluster member`;
-      return { ...common, mode: 'membership_mistake', score: 0.65, cause, evidence: evidence.slice(0, 6) };
-    }
-    const successor = successorOf([fault]);
-    const takeover =
-      successor === undefined ? '' : `, and ${formatNodes([successor.about], names)} took over as leader`;
-    const cause = `${formatNodes(apart, names)} lost contact with ${name}${takeover}`;
-    return {
-      ...common,
-      mode: 'insufficient_evidence',
-      score: successor ? 0.8 : 0.55,
-      cause,
-      evidence: evidence.slice(0, 6),
-    };
+    if (kind !== 'unreachable' || apart.length === 0 || absenceMs <= LONG_ABSENCE_MS) return [];
+    const name = formatNodes([node], names);
+    const cause = `${name} has been unreachable for ${formatSpan(absenceMs)}, but is still a cluster member`;
+    const common = { basis: 'hint', isRestated: true, nodes: [node, ...apart], fromMs, untilMs } as const;
+    const confirmWith = `the log of ${name} for that time`;
+    return [{ ...common, mode: 'membership_mistake', score: 0.65, cause, confirmWith, evidence: evidence.slice(0, 6) }];
   });
 }

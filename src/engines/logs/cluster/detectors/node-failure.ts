@@ -29,7 +29,7 @@ export function detectNodeFailure(situation: Situation): readonly Finding[] {
     isQuorumLost: situation.events.some(({ type }) => type === 'quorum_lost'),
   };
   return [
-    ...crashGroups(crashes).map((group) => crashFinding(group, situation, facts)),
+    ...crashGroups(crashes).flatMap((group) => crashFinding(group, situation, facts) ?? []),
     ...(stops.length === 0 ? [] : [shutdownFinding(stops, situation)]),
   ];
 }
@@ -45,7 +45,7 @@ function crashGroups(crashes: readonly NodeFault[]): readonly (readonly NodeFaul
   return groups;
 }
 
-function crashFinding(group: readonly NodeFault[], situation: Situation, facts: ClusterFacts): Finding {
+function crashFinding(group: readonly NodeFault[], situation: Situation, facts: ClusterFacts): Finding | undefined {
   const { names } = situation;
   const nodes = [...new Set(group.map(({ node }) => node))];
   const successor = facts.successorOf(group);
@@ -86,16 +86,7 @@ function crashFinding(group: readonly NodeFault[], situation: Situation, facts: 
       ...(basis === 'hint' && { confirmWith, isRestated: true }),
     };
   }
-  if (hasLog) return { ...common, mode: 'node_crash', score: 0.9, cause: `${nodeNames} died` };
-  const cause = `${nodeNames} refused connections: the process was not running, or listens at another address`;
-  return {
-    ...common,
-    basis: 'hint',
-    mode: 'insufficient_evidence',
-    score: 0.7,
-    cause,
-    confirmWith: `the log of ${nodeNames}`,
-  };
+  return hasLog ? { ...common, mode: 'node_crash', score: 0.9, cause: `${nodeNames} died` } : undefined;
 }
 
 /** One crash can appear twice: as failed connections and as a leader change. */

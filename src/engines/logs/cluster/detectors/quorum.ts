@@ -19,21 +19,23 @@ const UNAVAILABLE_VIEWS: ReadonlySet<string | undefined> = new Set(['non_primary
 
 const STEPPED_DOWN = 'stepped down as leader, because a majority did not answer in time';
 
-export function detectQuorumLoss(situation: Situation): readonly Finding[] {
-  const { events, names, faults, meter } = situation;
+/** A node that is shutting down briefly loses its quorum, which does not count. */
+export function reportedQuorumLosses({ events, faults, meter }: Situation): readonly IncidentEvent[] {
   const stops = indexSpans(
     faults.filter(({ kind }) => kind === 'stop'),
     ({ node }) => node,
     meter,
   );
-  // A node that is shutting down briefly loses its quorum.
-  const isLeaving = ({ node, timeMs }: IncidentEvent): boolean =>
-    stops.has(node, { fromMs: timeMs, untilMs: timeMs + LEAVING_MS });
-  const reported = events.filter(
-    (event) =>
-      (event.type === 'quorum_lost' || (event.type === 'view_change' && UNAVAILABLE_VIEWS.has(event.details.kind))) &&
-      !isLeaving(event),
+  return events.filter(
+    ({ type, details, node, timeMs }) =>
+      (type === 'quorum_lost' || (type === 'view_change' && UNAVAILABLE_VIEWS.has(details.kind))) &&
+      !stops.has(node, { fromMs: timeMs, untilMs: timeMs + LEAVING_MS }),
   );
+}
+
+export function detectQuorumLoss(situation: Situation): readonly Finding[] {
+  const { events, names, meter } = situation;
+  const reported = reportedQuorumLosses(situation);
   const elections = events.filter(namesLeader);
   const wins = indexByTimestamp(elections, () => ANY, meter);
   // Losing an election to another candidate is not a failure.

@@ -182,7 +182,7 @@ const RULES: readonly Rule[] = [
     isAboutSelf: true,
     score: 0.75,
     isHint: true,
-    description: 'left or was removed from the cluster',
+    description: 'left the cluster',
     confirmWith: 'whether that was intended',
   },
   {
@@ -237,25 +237,6 @@ const RULES: readonly Rule[] = [
     exceptKinds: ['timestamp_oracle'],
     score: 0.8,
     description: 'reported clock skew',
-  },
-  {
-    mode: 'insufficient_evidence',
-    types: ['member_unreachable'],
-    kinds: ['timeout'],
-    atLeast: 2,
-    score: 0.5,
-    isHint: true,
-    description: 'timed out waiting for other nodes, which may be stopped or unreachable',
-  },
-  {
-    mode: 'insufficient_evidence',
-    types: ['request_failed'],
-    kinds: ['timeout'],
-    atLeast: 2,
-    score: 0.45,
-    isHint: true,
-    description:
-      'logged request timeouts, which a lost quorum (stopped or unreachable peers), a slow disk or overload can cause',
   },
   {
     mode: 'dns_failure',
@@ -378,14 +359,6 @@ const RULES: readonly Rule[] = [
     score: 0.8,
     description:
       'left its consumer group because it did not poll within max.poll.interval.ms, which must exceed the longest processing time',
-  },
-  {
-    mode: 'insufficient_evidence',
-    types: ['term_advanced'],
-    kinds: ['response'],
-    score: 0.83,
-    isHint: true,
-    description: 'lost its leadership, because another member answered it with a higher term',
   },
   { mode: 'stale_read', types: ['stale_read'], score: 0.7, isHint: true, description: 'reported stale reads' },
   {

@@ -32,11 +32,8 @@ test.each([
   });
 });
 
-test('reports a single finding for a node that became unreachable for an unknown reason', () => {
-  const findings = findingsIn('1:M 22 Nov 2026 10:28:31.000 # Connection with replica 10.0.0.7:6379 lost.');
-  expect(findings.map(({ certainty, cause, consequences }) => [certainty, cause, consequences])).toEqual([
-    ['possible', 'n1 lost contact with 10.0.0.7:6379', []],
-  ]);
+test('a node that became unreachable for an unknown reason is no finding', () => {
+  expect(findingsIn('1:M 22 Nov 2026 10:28:31.000 # Connection with replica 10.0.0.7:6379 lost.')).toEqual([]);
 });
 
 test('cites the exception line together with the error that it explains', () => {
@@ -47,10 +44,6 @@ test('cites the exception line together with the error that it explains', () => 
   expect(first).toMatchObject({ mode: 'dns_failure', evidence: [{ line: 1 }, { line: 2 }] });
 });
 
-test('reports insufficient evidence for an uneventful log in an unknown format', () => {
-  const [first] = findingsIn('2026-11-22 10:00:00 INFO a cart passed', '2026-11-22 10:00:09 INFO a cart passed');
-  expect(first).toMatchObject({
-    mode: 'insufficient_evidence',
-    cause: expect.stringMatching(/no line shows whether the servers were working/),
-  });
+test('an uneventful log in an unknown format has no finding', () => {
+  expect(findingsIn('2026-11-22 10:00:00 INFO a cart passed', '2026-11-22 10:00:09 INFO a cart passed')).toEqual([]);
 });

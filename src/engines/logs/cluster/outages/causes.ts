@@ -176,6 +176,8 @@ function failureOnset(term: Term, cluster: Cluster): Cause | undefined {
 /** A single log cannot tell an outage of the cluster from the isolation of its own node. */
 function unknownCause(term: Term, cluster: Cluster): Cause | undefined {
   const isWitnessed = cluster.members.size > 1 || term.next?.node === term.next?.about;
-  if (!isWitnessed || leaderFault('stop', term, cluster) !== undefined) return undefined;
+  // A leader that is removed does not hand over.
+  const stop = leaderFault('stop', term, cluster);
+  if (!isWitnessed || (stop !== undefined && !stop.isRemoved)) return undefined;
   return failureOnset(term, cluster);
 }

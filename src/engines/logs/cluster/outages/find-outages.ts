@@ -35,10 +35,12 @@ export function findOutages(situation: Situation, measurements: Measurements): r
   );
   return withRefusals(failovers, situation, measurements).map((outage) => {
     const fromMs = startOf(outage);
-    const missing = downtimes.all(ANY, {
-      fromMs: Math.min(fromMs + EDGE_MS, outage.latestMs),
-      untilMs: Math.max(fromMs, outage.untilMs - EDGE_MS),
-    });
+    const missing = downtimes
+      .all(ANY, {
+        fromMs: Math.min(fromMs + EDGE_MS, outage.latestMs),
+        untilMs: Math.max(fromMs, outage.untilMs - EDGE_MS),
+      })
+      .filter(({ isRemoved, kind, node }) => !(isRemoved && kind === 'stop') || node === outage.leaderBefore);
     const beginning = onsets.all(ANY, { fromMs: fromMs - DETECTION_MS, untilMs: outage.latestMs + EDGE_MS });
     // Only the paused node's own last line can say why it paused.
     const candidates = beginning.filter(({ node }) => outage.trigger !== 'pause' || node === outage.node);

@@ -39,7 +39,7 @@ export function withOutages(
   return findings.toSpliced(1, 0, { ...lossFinding(loss, situation), certainty: 'possible', consequences: [] });
 }
 
-type Detection = Record<'findings' | 'episodes', readonly Diagnosis[]> & {
+export type Detection = Record<'findings' | 'episodes', readonly Diagnosis[]> & {
   readonly unexplained: readonly RankedBurst[];
 };
 
@@ -49,17 +49,18 @@ function withWorstOutage(
   situation: Situation,
 ): readonly Diagnosis[] {
   if (outage === undefined) return findings;
-  const [first, ...later] = findings as [Diagnosis, ...Diagnosis[]];
+  const [first, ...later] = findings;
   const others = later.filter(({ mode }) => !BENIGN.has(mode));
-  // Failed requests are the impact of a fault, and never compete with it.
-  if (outage.requests !== undefined && first.isDefault !== true && severityOf(first.mode) > SEVERITY.routine)
-    return findings;
-  if (describes(first, outage))
-    return [{ ...first, untilMs: Math.max(first.untilMs, outage.untilMs), outage }, ...others];
-  const isProven =
-    first.basis !== 'hint' && !first.isDoubted && severityOf(first.mode) > SEVERITY.routine && coincides(first, outage);
-  if (outranks(first, outage) || (isProven && outage.basis === 'failover' && !outage.trigger))
-    return [first, ...others];
+  if (first !== undefined) {
+    const isFault = severityOf(first.mode) > SEVERITY.routine;
+    // Failed requests are the impact of a fault, and never compete with it.
+    if (outage.requests !== undefined && isFault) return findings;
+    if (describes(first, outage))
+      return [{ ...first, untilMs: Math.max(first.untilMs, outage.untilMs), outage }, ...others];
+    const isProven = isFault && first.basis !== 'hint' && !first.isDoubted && coincides(first, outage);
+    if (outranks(first, outage) || (isProven && outage.basis === 'failover' && !outage.trigger))
+      return [first, ...others];
+  }
   // The first finding may belong to another episode than the outage.
   const deeper = [...episodes, ...others].find(
     (each) => coincides(each, outage) && !describes(each, outage) && outranks(each, outage),
@@ -69,13 +70,14 @@ function withWorstOutage(
     outage.trigger === undefined
       ? untriggeredFinding(outage, situation)
       : outageFinding(outage, outage.trigger, situation);
+  const rest = findings.filter(({ mode }) => mode !== own?.mode && severityOf(mode) > SEVERITY.routine);
+  if (own === undefined) return rest;
   const { certainty, confirmWith } = assessCertainty(own, situation, unexplained);
-  const rest = findings.filter(({ mode }) => mode !== own.mode && severityOf(mode) > SEVERITY.routine);
   return [{ ...own, certainty, ...defined({ confirmWith }), consequences: [], outage }, ...rest];
 }
 
 /** States only what the lines show. The message that began with the outage is its first evidence. */
-function untriggeredFinding(outage: LoggedOutage, situation: Situation): Finding {
+function untriggeredFinding(outage: LoggedOutage, situation: Situation): Finding | undefined {
   const { basis, node, nodes = [node ?? outage.leaderBefore ?? 0], untilMs, opening, missing = [] } = outage;
   const lines =
     basis === 'refusals' || opening?.isAboutPeer ? [...linesOf(outage), opening] : [opening, ...linesOf(outage)];
@@ -91,7 +93,7 @@ function untriggeredFinding(outage: LoggedOutage, situation: Situation): Finding
     return { ...common, mode: 'requests_refused', basis: 'line', isRestated: true };
   if (basis === 'failover' && missing.length > 1 && missing.some(({ kind }) => kind === 'stop'))
     return { ...common, mode: 'quorum_loss', basis: 'logs', nodes: missing.map((fault) => fault.node) };
-  return { ...common, mode: 'insufficient_evidence', basis: 'hint', isDefault: true };
+  return undefined;
 }
 
 function outageFinding(outage: LoggedOutage, trigger: OutageTrigger, situation: Situation): Finding {
@@ -168,9 +170,9 @@ function coincides({ fromMs, untilMs }: Finding, outage: LoggedOutage): boolean 
 }
 
 /** Completes "n1 …". A restart alone does not show how the previous process ended. */
-export function describeAbsence({ kind, evidence }: NodeFault, nodeCount = 1): string {
+export function describeAbsence({ kind, evidence, isRemoved }: NodeFault, nodeCount = 1): string {
   const was = nodeCount > 1 ? 'were' : 'was';
-  if (kind === 'stop') return `${was} stopped`;
+  if (kind === 'stop') return `${was} ${isRemoved ? 'removed' : 'stopped'}`;
   if (kind === 'pause') return 'paused';
   if (kind === 'partition') return `${was} partitioned`;
   if (kind === 'unreachable') return `${was} unreachable for an unknown reason`;
@@ -183,6 +185,7 @@ export function describeTrigger(outage: LoggedOutage, { writers, names }: Situat
   const name = (each = leaderBefore ?? -1): string => writers[each]?.hostName ?? formatNodes([each], names);
   const follower = isReplicaStall ? 'a synchronous replica' : 'a follower';
   const subject = `${name(node)}, ${(node ?? leaderBefore) === leaderBefore ? 'the leader' : follower},`;
+  const removed = missing.find((fault) => fault.isRemoved && fault.node === leaderBefore);
   const texts: Readonly<Record<OutageTrigger | 'unknown', string>> = {
     crash: `${subject} died`,
     pause: `${subject} paused`,
@@ -194,7 +197,7 @@ export function describeTrigger(outage: LoggedOutage, { writers, names }: Situat
     restart_all: 'all nodes restarted together, without a logged shutdown',
     empty_restart: `${subject} restarted without its data, and its replicas resynced from it`,
     coordinator_lost: `${subject} could not reach its coordinator, and lost its role`,
-    unknown: isReplicaStall ? `${subject} stopped replicating` : `${subject} was lost for an unknown reason`,
+    unknown: `${subject} ${isReplicaStall ? 'stopped replicating' : removed ? describeAbsence(removed) : 'was lost for an unknown reason'}`,
   };
   const takeover = leaderAfter === leaderBefore ? '' : `, after which ${name(leaderAfter)} took over`;
   const role = nodes.length === 1 && leaderBefore !== undefined ? subject : formatNodes(nodes, names);

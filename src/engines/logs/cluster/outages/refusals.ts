@@ -1,9 +1,10 @@
 /** Finds the outages in which the servers kept running: failed requests, a run of errors, or an alarm that blocks writes. */
+
 import type { Change } from '../../measure/change.ts';
 import { countWhile } from '../../measure/compare.ts';
 import type { Measurements } from '../../measure/measure.ts';
 import { type CitedLine, type EventDetails, lastRepeatMs } from '../../model/event.ts';
-import { DETECTION_MS, EDGE_MS, OUTAGE_GAP_MS } from '../../model/thresholds.ts';
+import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS, OUTAGE_GAP_MS } from '../../model/thresholds.ts';
 import { ANY, around, indexSpans, type Span, widened } from '../../model/time-index.ts';
 import { hostOf, type IncidentEvent } from '../../table/timeline/incident.ts';
 import type { Situation } from '../detectors/finding.ts';
@@ -30,7 +31,9 @@ export function withRefusals(
   const servers = new Set(events.map(({ node }) => hostOf(node, situation)));
   const refusals = bursts.filter(({ isRefusal, node }) => isRefusal && servers.has(hostOf(node, situation)));
   const runs = [
-    ...measurements.changes.filter(isOutage).map(runOfRequests),
+    ...measurements.changes
+      .filter((change) => isOutage(change) && !spansBreak(change, measurements))
+      .map(runOfRequests),
     ...refusals.filter((burst) => !isContradicted(burst, measurements)).map(runOfErrors),
     ...alarmRuns(situation),
   ].sort((a, b) => a.fromMs - b.fromMs);
@@ -91,6 +94,15 @@ function isOutage({ trend, isSignificant, count, of, fromMs, untilMs }: Change):
 }
 
 const FAILURES_MIN = 5;
+const BREAK_MIN_MS = 30 * ONE_INCIDENT_MS;
+
+/** A period with a long gap between its failures, such as a night without traffic, shows no length of an outage. */
+function spansBreak({ service, fromMs, untilMs }: Change, { table, requests }: Measurements): boolean {
+  const { failed = [] } = requests.services.find((each) => table.services[each.service] === service)?.hits ?? {};
+  return failed.some(
+    (ms, at) => ms >= fromMs && (failed[at + 1] ?? ms) <= untilMs && (failed[at + 1] ?? ms) - ms > BREAK_MIN_MS,
+  );
+}
 
 /** If a service logs its requests, they decide whether its errors made an outage. */
 function isContradicted({ node, fromMs, untilMs, count }: RankedBurst, { table, requests }: Measurements): boolean {

@@ -11,9 +11,7 @@ function firstFinding(...logs: readonly Lines[]): string {
     readTestLog({ name: `n${source + 1}.log`, text: [lines.map((line) => `2026-05-04 ${line}`).join('\n')] }, source),
   );
   const [first] = diagnose(assembleTestIncident(parsed)).findings;
-  return first?.mode === 'insufficient_evidence' || first?.mode === 'healthy'
-    ? 'none'
-    : `${first?.certainty} ${first?.mode}`;
+  return first === undefined || first.mode === 'healthy' ? 'none' : `${first?.certainty} ${first?.mode}`;
 }
 
 const _ZK_START = '10:00:00,000 INFO Starting quorum peer, myid=1';

@@ -71,7 +71,11 @@ function readFile(
     samples(entry, line) {
       entries++;
       // `rate()` drops the name of a metric.
-      undated += series.add({ ...entry, name: entry.name || stemOf(name) }, index, line);
+      undated += series.add(
+        { ...entry, name: /^(?:value)?$/i.test(entry.name) ? stemOf(name) : entry.name },
+        index,
+        line,
+      );
     },
     gap: (reason) => gaps.add(reason),
   };

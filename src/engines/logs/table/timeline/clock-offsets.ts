@@ -227,7 +227,12 @@ function joinNodes(edges: readonly Edge[], nodes: number): Network {
     }
     return true;
   };
-  return { edges: [...edges].sort((x, y) => y.pairs - x.pairs).filter(tryJoin), groups };
+  // With equal support, clocks that agree are more likely.
+  const skewOf = ({ differenceMs }: Edge): number => Number(Math.abs(differenceMs) > AGREEMENT_MS);
+  return {
+    edges: [...edges].sort((x, y) => y.pairs - x.pairs || skewOf(x) - skewOf(y)).filter(tryJoin),
+    groups,
+  };
 }
 
 const ROUNDS = 100;

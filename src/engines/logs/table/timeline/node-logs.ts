@@ -150,6 +150,9 @@ function isSameServer(one: Member, other: Member): boolean {
   const { system: b } = other;
   const writers = [...one.log.writers, ...other.log.writers];
   if (writers.length !== 2 || writers.some((writer) => writer.clock.firstMs === undefined)) return false;
+  // The access log of a web server is no log of the database beside it.
+  const isAccessLog = ({ system, log }: Member): boolean => system === undefined && 2 * log.requests > log.timestamped;
+  if ((a ?? b) !== undefined && (isAccessLog(one) || isAccessLog(other))) return false;
   // The kubelet names files after the restart count, and rotation adds a date.
   const [number, otherNumber] = [one, other].map(({ log }) =>
     stemOf(log.name)

@@ -2,27 +2,25 @@
  * Compares each message with its own usual rate, which needs no knowledge of the product and no healthy log. A burst is
  * a run of lines of a message that is new or much more frequent. A pause is a gap in a routine message.
  */
-import type { CitedLine } from '../model/event.ts';
-import { overlapsPeriod } from '../model/period.ts';
-import { EDGE_MS, ONE_INCIDENT_MS, OUTAGE_GAP_MS, TIMESTAMP_RESOLUTION_MS } from '../model/thresholds.ts';
-import { largest, type Span } from '../model/time-index.ts';
-import type { Message } from '../table/message-groups.ts';
-import type { RecordTable } from '../table/record-table.ts';
-import { isExcerpt } from '../table/timeline/incident.ts';
-import { type Comparison, countWhile, quantile } from './compare.ts';
-import { compareSeconds } from './compare-seconds.ts';
+
+import { quantile } from '../../measure/compare.ts';
+import type { CitedLine } from '../../model/event.ts';
+import { overlapsPeriod } from '../../model/period.ts';
+import { EDGE_MS, ONE_INCIDENT_MS, OUTAGE_GAP_MS, TIMESTAMP_RESOLUTION_MS } from '../../model/thresholds.ts';
+import { largest, type Span } from '../../model/time-index.ts';
+import type { Message } from '../../table/message-groups.ts';
+import type { RecordTable } from '../../table/record-table.ts';
+import { isExcerpt } from '../../table/timeline/incident.ts';
 import { collectMessages, type MessageLines } from './messages.ts';
 
 /** The location is that of the first line; for a pause, of the last line before it. */
-export interface Burst extends CitedLine, Span, Pick<Comparison, 'score' | 'isSignificant'> {
-  /** A steady message is frequent throughout the logs, or whenever its service is busy. */
+export interface Burst extends CitedLine, Span {
+  /** A steady message is frequent throughout the logs. */
   readonly trend: 'new' | 'surge' | 'steady' | 'paused';
   readonly message: Message;
   readonly count: number;
   /** The share of its seconds that have a line. */
   readonly density: number;
-  /** The share of its service's activity that precedes the message, or the surge. */
-  readonly novelty: number;
   /** The most frequent writer comes first. */
   readonly nodes: readonly number[];
   /** The last line; for a pause, the first line after it. */
@@ -31,8 +29,6 @@ export interface Burst extends CitedLine, Span, Pick<Comparison, 'score' | 'isSi
   readonly isOngoing: boolean;
   /** Returns lines that are spread evenly over the burst. */
   readonly sample: (size: number) => readonly CitedLine[];
-  /** Counts all lines of the message in equal parts of the span. */
-  readonly histogram: (span: Span, bins: number) => readonly number[];
 }
 
 /** A message is routine if it occurs in half of these parts of its logs, including one of the first two. */
@@ -162,45 +158,27 @@ function burstOf(trend: Burst['trend'], [from, until]: Run, lines: MessageLines,
     Array.from({ length: Math.min(size, count) }, (_, index) =>
       lineAt(from + Math.floor((index * count) / Math.min(size, count))),
     );
-  const histogram = ({ fromMs, untilMs }: Span, bins: number): number[] => {
-    const counts = new Array<number>(bins).fill(0);
-    for (let at = 0; at < message.count; at++) {
-      const bin = Math.max(
-        0,
-        Math.min(bins - 1, Math.floor((bins * (lines.timeAt(at) - fromMs)) / (untilMs - fromMs || 1))),
-      );
-      counts[bin] = (counts[bin] as number) + 1;
-    }
-    return counts;
-  };
   const [first, last] = [lineAt(from), lineAt(until - 1)];
   const byNode = Map.groupBy(message.nodes.size === 1 ? [first] : sample(NODE_SAMPLES), ({ node }) => node);
   const nodes = [...byNode].sort(([, a], [, b]) => b.length - a.length).map(([node]) => node);
   const nextDueMs = last.timeMs + (2 * nodes.length * (last.timeMs - first.timeMs)) / count;
   const isOngoing = count >= ONGOING_LINES_MIN && last.timeMs - first.timeMs > EDGE_MS && nextDueMs >= endMs;
-  const { score, isSignificant, density, followsTraffic } = compareSeconds([from, until], lines);
+  const secondAt = (at: number): number => Math.floor(lines.timeAt(at) / 1000);
+  let seconds = 1;
+  for (let at = from + 1; at < until; at++) if (secondAt(at) > secondAt(at - 1)) seconds++;
   return {
     ...first,
-    score,
-    // A new warning that has most of its lines in other runs belongs to a job or to a startup.
-    isSignificant: isSignificant && (message.level >= 2 || trend === 'surge' || 2 * count > message.count),
-    density,
-    novelty: shareBefore(trend === 'surge' ? first.timeMs : lines.timeAt(0), lines.busySeconds),
+    density: seconds / (1 + secondAt(until - 1) - secondAt(from)),
     fromMs: first.timeMs,
     untilMs: last.timeMs,
-    trend: followsTraffic ? 'steady' : trend,
+    trend,
     message,
     count,
     nodes,
     last,
     isOngoing,
     sample,
-    histogram,
   };
-}
-
-function shareBefore(timeMs: number, seconds: Float64Array): number {
-  return countWhile(seconds, (second) => second < Math.floor(timeMs / 1000)) / (seconds.length || 1);
 }
 
 /** The longest of n random gaps grows with ln n, so a pause must exceed the typical gap by that factor. */
@@ -222,8 +200,6 @@ function findPauses(lines: MessageLines): readonly Burst[] {
       ...burstOf('paused', [at, Math.min(count, at + 2)], lines, untilMs),
       untilMs: timeAt(at) + gapAfter(at),
       nodes: [...message.nodes],
-      score: 0,
-      isSignificant: false,
       count,
       isOngoing: at + 1 === count,
     }));
