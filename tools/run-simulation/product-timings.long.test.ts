@@ -119,7 +119,7 @@ test('timeouts that the product rejects get no verdict, and contradicting ones a
   const { verdict, summary } = await resultOf({ ...FAILOVER, system: 'etcd', settings: { 'heartbeat-interval': 900 } });
   expect([verdict, summary]).toEqual([
     'unknown',
-    expect.stringMatching(/^There is no verdict[^.]*\. etcd requires election-timeout/),
+    expect.stringMatching(/^There is no verdict, because etcd requires election-timeout/),
   ]);
   const settings = { 'election-timeout': 2000, ETCD_ELECTION_TIMEOUT: 3000 };
   expect(await failureOf({ system: 'etcd', settings })).toMatchObject({ code: 'input/conflict' });
