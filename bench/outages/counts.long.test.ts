@@ -1,6 +1,7 @@
-/** On every recording, SQL reproduces the counts, routes and periods of the digest, and a healthy one has no outage or cause. */
+/** On every recording, SQL reproduces the totals and times of the digest, no order changes them, and a healthy one has no outage or cause. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
+import { IS_FULL_SIZE } from '../../scripts/testdata/test-size.ts';
 import { readRuns } from '../../src/engines/logs/testdata/runs.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { createLogFolders } from '../../tools/interpret-logs/testdata/log-folders.ts';
@@ -28,6 +29,10 @@ const RECORDINGS = [
       Object.fromEntries(readdirSync(FLEET).map((name) => [name, readFileSync(new URL(name, FLEET), 'utf8')])),
   },
 ];
+
+/** The half million lines of this recording take as long as all others. */
+const isQuick = (name: string): boolean => IS_FULL_SIZE || name !== 'nginx-permissions';
+const QUICK = RECORDINGS.filter(({ name }) => isQuick(name));
 
 const masked = (text: unknown): string => String(text).replaceAll(/\w*\d\w*/g, '');
 
@@ -63,7 +68,7 @@ test.each(RECORDINGS)('$name: the SQL table has the same totals and times', asyn
   expect(findings[0]?.mode ?? 'healthy').toMatch(/^(?:healthy|planned_restart|leadership_transfer)$/);
 });
 
-test.each(RECORDINGS)('$name: the errors are those shown and those not shown', async ({ load }) => {
+test.each(QUICK)('$name: the errors are those shown and those not shown', async ({ load }) => {
   const paths = [write(load())];
   for (const response_format of ['brief', 'concise', 'detailed']) {
     const { digest = [], totals } = await call({ paths, response_format });
@@ -93,7 +98,7 @@ function shuffled<Item>(items: readonly Item[], seed: number): Item[] {
     .map(({ item }) => item);
 }
 
-test.each(RECORDINGS)('$name: the order of the files changes nothing', async ({ name, load }) => {
+test.each(QUICK)('$name: the order of the files changes nothing', async ({ name, load }) => {
   const logs = load();
   const folder = write(logs);
   const paths = Object.keys(logs).map((file) => `${folder}/${file}`);
@@ -102,7 +107,7 @@ test.each(RECORDINGS)('$name: the order of the files changes nothing', async ({ 
   expect(await totalsOf(shuffled(paths, name.length))).toEqual(expected);
 });
 
-test.each(loadIncidents())(
+test.each(loadIncidents().filter(({ id }) => isQuick(id)))(
   '$id: the order of the records of an export changes nothing',
   async ({ id }) => {
     const [header, ...rows] = Object.values(asExport(loadLogs('incidents', id)))
