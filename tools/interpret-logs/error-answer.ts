@@ -34,6 +34,10 @@ export function linkedError({ digest: { requests, linked } }: Interpretation, qu
   }
   if (linked?.near === undefined) return undefined;
   const { group, near, of, history } = linked;
+  if (history !== undefined && [...group.templates].every(({ change }) => change !== undefined)) {
+    const failure = text`${nameIn(history.subject || history.service)} ended with this ${NOUNS[group.level]} ${timesText(group)}: ${quoteLine(group.line, quotes)}.`;
+    return { sentence: failure, line: group.line, onsetMs: group.fromMs };
+  }
   const noun = history === undefined ? 'failed request' : 'abnormal exit';
   const share = of === 1 ? `The ${noun}` : `${formatShare({ count: near, of })} ${noun}s`;
   const whose = history === undefined ? '' : ` of ${nameIn(history.subject || history.service)}`;

@@ -255,6 +255,11 @@ test('a log with only failed requests gives no share', async () => {
   expect(summary).toMatch(/^20 requests to api failed, .* It logged no other request/);
 });
 
+test('two errors in one millisecond are two records, even if the first has no recognized exception', async () => {
+  const error = `${at(1)} ERROR Internal Server Error\nTraceback (most recent call last):\n  File "a.py", line 1\nshop.Missing: no table\n`;
+  expect((await report({ 'django.log': error.repeat(2) })).totals).toMatchObject({ records: 2, errors: 2 });
+});
+
 test('requested restarts are no part of a restart loop', async () => {
   const events: Record<number, string> = {
     100: 'Handling signal: term',

@@ -18,6 +18,8 @@ export class RecordBoundary {
   private isJson = false;
   private isAlarming = false;
   private isInStackTrace = false;
+  /** A line of the record has no timestamp, so the logger does not repeat its prefix. */
+  private hasBareLine = false;
 
   continues(line: DecodedLine): boolean {
     const { head } = line;
@@ -25,6 +27,7 @@ export class RecordBoundary {
     const ms = head.hasCollectorTime ? head.collectorTime.ms : head.hasTimestamp ? head.timestamp.ms : this.lastMs;
     const isContinued = this.isOpen && this.belongsToRecord(line, ms - this.lastMs);
     this.lastMs = ms;
+    this.hasBareLine = isContinued && (this.hasBareLine || !head.hasTimestamp);
     if (isContinued) {
       if (stackPart === 'traceback' || stackPart === 'exception') this.isInStackTrace = stackPart === 'traceback';
       return true;
@@ -51,7 +54,7 @@ export class RecordBoundary {
     if (head.hasTimestamp) {
       // Some loggers repeat their prefix on every line of a trace.
       const isTrace = this.isInStackTrace || (stackPart !== undefined && this.isAlarming);
-      return isTrace && elapsedMs === 0;
+      return isTrace && elapsedMs === 0 && !this.hasBareLine;
     }
     if (isCrash) return this.isAlarming;
     if (stackPart !== undefined) return true;

@@ -18,6 +18,7 @@ interface Activity {
   seconds: number;
   lastMs: number;
   first: number;
+  beginsWithError?: boolean;
   last: number;
 }
 
@@ -39,9 +40,10 @@ export function findSourceChanges(table: RecordTable): readonly Change[] {
       0.75,
     ) ?? 0;
   const activities = writers.map((_, node): Activity => ({ node, seconds: 0, lastMs: 0, first: -1, last: -1 }));
-  table.scan(({ node, timeMs, position, isContinuation }) => {
+  table.scan(({ node, timeMs, position, isContinuation, level }) => {
     const activity = activities[node] as Activity;
     if (timeMs === UNDATED || isContinuation) return;
+    activity.beginsWithError ??= level >= 2;
     if (Math.floor(timeMs / 1000) !== Math.floor(activity.lastMs / 1000)) activity.seconds++;
     if (activity.first < 0) activity.first = position;
     activity.last = position;
@@ -73,7 +75,11 @@ export function findSourceChanges(table: RecordTable): readonly Change[] {
       const start = changeOf('started', activity.first, firstMs - fromMs, (span.fromMs ?? firstMs) < firstMs);
       const end = changeOf('ended', activity.last, untilMs - lastMs, (span.untilMs ?? 0) > lastMs);
       const versions = newVersionsOf(node, own, table).map((version) => ({ ...start, ...version }));
-      const isListedStart = start.isSignificant && versions.every((each) => each.fromMs - firstMs > ONE_INCIDENT_MS);
+      // A file of errors begins with the first error, and not with its process.
+      const isListedStart =
+        start.isSignificant &&
+        !activity.beginsWithError &&
+        versions.every((each) => each.fromMs - firstMs > ONE_INCIDENT_MS);
       // A source that logs only its startup, or one short job, has no routine that could end.
       const isListedEnd = end.isSignificant && lastMs - firstMs > LIFETIME_SHARE_MIN * (untilMs - fromMs);
       return [...(isListedStart ? [start] : []), ...versions, ...(isListedEnd ? [end] : [])];
