@@ -137,7 +137,7 @@ function startupRows([head, ...others]: readonly ErrorGroup[]): ErrorRow[] {
 /** The linked errors come first, and then the largest error of each service before the second of any. */
 function rankErrors(largestFirst: readonly ErrorGroup[], linked: ReadonlySet<ErrorGroup>): Scored<ErrorGroup>[] {
   const largest = new Set([...Map.groupBy(largestFirst, ({ service }) => service).values()].map(([group]) => group));
-  // What began well before the largest error, and kept recurring, is not one of its symptoms.
+  // A recurring message that precedes the largest error is not its symptom.
   const onsetMs = largestFirst[0]?.trend === 'new' ? largestFirst[0].fromMs : Number.NaN;
   const precedes = ({ trend, count, fromMs, untilMs }: ErrorGroup): boolean =>
     trend === 'new' &&
