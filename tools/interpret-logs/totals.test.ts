@@ -260,6 +260,17 @@ test('two errors in one millisecond are two records, even if the first has no re
   expect((await report({ 'django.log': error.repeat(2) })).totals).toMatchObject({ records: 2, errors: 2 });
 });
 
+test.each(['CONNECT db:443 HTTP/1.1', 'PROPFIND /a HTTP/1.1', String.raw`\x16\x03`])(
+  'a request counts whatever its line is: %s',
+  async (line) => {
+    const log = linesOf(
+      40,
+      (n) => `10.0.0.1 - - [10/Mar/2026:10:00:${10 + n} +0000] "${n < 20 ? 'GET /a HTTP/1.1" 200' : `${line}" 502`} 1`,
+    );
+    expect((await report({ 'access.log': log })).summary).toContain('20 of 20 requests to access failed');
+  },
+);
+
 test('requested restarts are no part of a restart loop', async () => {
   const events: Record<number, string> = {
     100: 'Handling signal: term',

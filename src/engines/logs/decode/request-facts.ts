@@ -73,7 +73,7 @@ interface Places {
 
 /** Every fact of a line needs one of these. */
 const HINT =
-  /\[|id|trace|req|status|code|\bGET |\bP[A-Z]{2,4} |DELETE |HEAD |OPTIONS |dur|took|elapsed|latency|time"| in |service|app|path|ur[il]|route|target|endpoint|<\*>\/<\*>/i;
+  /\[|" <\*> |id|trace|req|status|code|\bGET |\bP[A-Z]{2,4} |DELETE |HEAD |OPTIONS |dur|took|elapsed|latency|time"| in |service|app|path|ur[il]|route|target|endpoint|<\*>\/<\*>/i;
 
 const FROM_ENVELOPES: Reader = ({ envelopes }) => (envelopes.length === 0 ? undefined : outerFactsOf(envelopes));
 

@@ -56,6 +56,8 @@ export interface TextRoles {
 /** The common log format, and the shorter forms of development servers: `GET /cart 200 12ms`. */
 const REQUEST =
   /\b(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS) +"?((?:\/|https?:\/\/)[^\s"]*)(?: HTTP\/[\d.]+)?"?(?: +(?:- |=> )?([1-5]\d\d)\b(?![.\d]| ?m?s\b))?/;
+/** A server also logs the status of a request with another method, or with a malformed line. */
+const ANY_REQUEST = /(?:^|\s)- \S+ +(?:\[\] )?"(?:[^"\\]|\\.){0,2000}" ([1-5]\d\d) (?:\d+|-)(?: |$)/;
 const AMOUNT = String.raw`(\d+(?:\.\d+)? ?(?:[nuµμm]?s))(?:ec(?:onds?)?)?\b`;
 const LABELED_DURATION = new RegExp(
   String.raw`\b(?:took|duration|elapsed|latency|(?:completed|finished|done) in):? +${AMOUNT}`,
@@ -81,7 +83,7 @@ export function rolesInText(text: string, known?: TextWriter | null): TextRoles 
     return { writer, trace, method, route, status: statusOf(status), durationMs, bareDuration };
   }
   const request = REQUEST.exec(text);
-  const status = request?.[3];
+  const status = request?.[3] ?? ANY_REQUEST.exec(text)?.[1];
   const after = request === null || status === undefined ? '' : text.slice(request.index + request[0].length);
   const duration = (ANY_DURATION.exec(after) ?? LABELED_DURATION.exec(text))?.[1];
   return {
