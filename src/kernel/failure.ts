@@ -96,6 +96,10 @@ export const FAILURE_CODES = {
   'simulation/foreign_token': 'The replay token is corrupt or was created by another version.',
   'solution/infeasible':
     'No protocol can satisfy the stated problem; the message names the theorem and what would work.',
+  'source/empty_scope': 'No telemetry store has anything for the scope and the period; the message lists the scopes.',
+  'source/invalid_file': 'The file that lists the telemetry stores cannot be read, or is not valid.',
+  'source/not_configured': 'The call names a scope, but the operator has configured no telemetry store.',
+  'source/unavailable': 'Every telemetry store failed; the message gives the reason for each.',
   'time/exceeded': 'The search reached its time limit before it had any result.',
 } as const;
 

@@ -23,6 +23,7 @@ import type { InputRule } from '../../kernel/input-rules.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import type { SimulatorContext } from '../../kernel/simulator-pool.ts';
 import type { SuggestedCall } from '../../kernel/suggested-call.ts';
+import type { TelemetrySources } from '../../kernel/telemetry.ts';
 import type { Seed } from '../../kernel/units.ts';
 import type { Answered, VerdictStatus, WithOptionalVerdict } from '../../kernel/verdict.ts';
 
@@ -110,6 +111,8 @@ export interface ToolContext {
     | undefined;
   /** File access for path arguments. */
   readonly files: TextFiles;
+  /** Absent unless the operator has configured telemetry stores. */
+  readonly sources?: TelemetrySources | undefined;
   /** Absent if the process serves only one call. */
   readonly cache?: CallCache | undefined;
   readonly runWithTimeout?: TimeoutRunner;
@@ -186,6 +189,8 @@ interface ToolOptions<Input extends z.ZodObject, Output extends z.ZodObject> {
   readonly annotations?: ToolAnnotations;
   /** The tool is served only if the operator allows starting programs. */
   readonly startsPrograms?: true;
+  /** The argument that reaches the operator's telemetry stores. It is listed only if there are any. */
+  readonly sourcesArgument?: string;
   /** An exhausted budget makes the tool save a checkpoint, so the server gives a canceled call time for that. */
   readonly savesCheckpoints?: true;
   /** A result describes the bytes that the tool has read, so text that is appended to a file does not restart a job. */

@@ -2,8 +2,10 @@
  * Lets the operator select tools by name or by group, because every listed tool costs tokens in every conversation.
  * `read_run` is always served, since results refer to it.
  */
+
 import { closestName } from '../../kernel/closest-name.ts';
 import { fail } from '../../kernel/failure.ts';
+import { inputOutlineOf, type ObjectSchema } from './json-schema.ts';
 import { createRegistry, type ListedTool, type ToolListing, type ToolRegistry } from './tool-registry.ts';
 
 /** Tools that are used together, grouped by task. A test checks that every tool is in at least one group. */
@@ -55,6 +57,21 @@ export function withoutPrograms<Tool extends ListedTool>(
     registry,
     registry.tools.flatMap(({ name, startsPrograms }) => (startsPrograms === true ? [[name, advice]] : [])),
   );
+}
+
+/** `registry` for a server with telemetry stores. The tools that fetch from them then reach other systems. */
+export function withSources(registry: ToolListing): ToolListing {
+  const tools = registry.tools.map(({ sourcesArgument, ...tool }) =>
+    sourcesArgument === undefined ? tool : { ...tool, annotations: { ...tool.annotations, openWorldHint: true } },
+  );
+  return createRegistry(tools, registry.unserved);
+}
+
+/** The outline of the arguments that a call can use. */
+export function listedInputOf(tool: ListedTool): ObjectSchema {
+  const outline = inputOutlineOf(tool);
+  const properties = Object.entries(outline.properties).filter(([name]) => name !== tool.sourcesArgument);
+  return { ...outline, properties: Object.fromEntries(properties) };
 }
 
 /** `registry` restricted to the selected tools, in registry order. Fails if a name is neither a tool nor a group. */

@@ -18,6 +18,7 @@ export const LISTED_FIELDS = [
   'annotations',
   'examples',
   'startsPrograms',
+  'sourcesArgument',
   'isLongRunning',
   'showsPage',
 ] as const;

@@ -12,7 +12,10 @@ import { cancelledCall } from './call-failures.ts';
 import { type CallEnvironment, contextFactory } from './tool-context.ts';
 import type { ToolExecutor } from './tool-executor.ts';
 
-type EnvironmentOptions = Pick<CallEnvironment, 'runs' | 'cache' | 'nowMs' | 'runParts' | 'threads' | 'timeLimitMs'>;
+type EnvironmentOptions = Pick<
+  CallEnvironment,
+  'runs' | 'sources' | 'cache' | 'nowMs' | 'runParts' | 'threads' | 'timeLimitMs'
+>;
 
 export interface InProcessExecutorOptions extends EnvironmentOptions {
   readonly registry: { readonly find: FindTool };

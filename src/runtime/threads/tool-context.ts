@@ -19,7 +19,7 @@ import { createToolThreads, NO_THREADS, type ToolThreadOptions } from './tool-th
 const STEPS_MAX = 1_000_000_000_000;
 const PROGRESS_INTERVAL_MS = 100;
 
-export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPaths' | 'checkpointKeeper'> {
+export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPaths' | 'checkpointKeeper' | 'sources'> {
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
   readonly files: TextFiles;
@@ -91,6 +91,7 @@ export function createToolContext(
     checkpoints,
     checkpointKeeper: environment.checkpointKeeper,
     files,
+    sources: environment.sources,
     cache: environment.cache,
     runWithTimeout,
     programs: { ...programs, openSimulator: (request) => programs.openSimulator({ signal, ...request }) },

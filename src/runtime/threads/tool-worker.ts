@@ -21,6 +21,7 @@ import { createWarmStore, type OwnedWarmStore } from '../programs/warm-store.ts'
 import { callTool } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
+import { createSources } from '../sources/telemetry-sources.ts';
 import { type CacheUse, collectGarbage, createCallCache, type SharedEntries } from '../store/call-cache.ts';
 import { createFileCheckpointStore } from '../store/checkpoint-store.ts';
 import { createFileRunStore } from '../store/run-store.ts';
@@ -96,8 +97,7 @@ export function startToolWorker(findTool: FindTool): void {
   const { runDirectory, script, workingDirectory, threadsPerCall, timeLimitMs } = start;
   const threadOptions = { script, workingDirectory, countMax: threadsPerCall, ...start.toolThreads };
   const thread = currentThreadPath();
-  const runs = createFileRunStore({ directory: runDirectory, nowMs: Date.now });
-  const checkpoints = createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now });
+  const { runs, checkpoints, sources } = storesOf(start);
 
   let abort = new AbortController();
   let listening = false;
@@ -144,6 +144,7 @@ export function startToolWorker(findTool: FindTool): void {
       cache: memory.cache,
       programs: programs && (observer?.watch(programs) ?? programs),
       runs,
+      sources,
       checkpoints: job?.watchCheckpoints(checkpoints) ?? checkpoints,
       files: observer?.files ?? files,
       checkpointKeeper: job?.keeper,
@@ -174,6 +175,15 @@ export function startToolWorker(findTool: FindTool): void {
   }
 
   worker({ call, part: (part: WorkerPart) => runPart(findTool, part) });
+}
+
+function storesOf({ runDirectory, sources }: WorkerStart) {
+  const options = { directory: runDirectory, nowMs: Date.now };
+  return {
+    runs: createFileRunStore(options),
+    checkpoints: createFileCheckpointStore(options),
+    sources: sources && createSources(sources),
+  };
 }
 
 function emitProgress(done: number, total: number, message: string): void {

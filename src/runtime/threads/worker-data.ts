@@ -2,6 +2,7 @@
 
 import type { ProgramScope } from '../files/find-program.ts';
 import type { ResultForm } from '../registry/call-tool.ts';
+import type { SourcesOptions } from '../sources/telemetry-sources.ts';
 
 /** Startup data for a new thread. */
 export interface WorkerStart {
@@ -14,6 +15,8 @@ export interface WorkerStart {
   readonly workingDirectory?: string | undefined;
   /** Directory from which calls may start programs. */
   readonly programsFolder?: string | undefined;
+  /** The telemetry stores from which calls may fetch. */
+  readonly sources?: SourcesOptions | undefined;
   /** The recipes that calls may run. */
   readonly stores?: readonly string[] | undefined;
   /** Overrides `programsFolder` for a sweep, whose local jobs are not confined. */

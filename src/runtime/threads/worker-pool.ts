@@ -61,6 +61,8 @@ export interface PooledExecutorOptions extends Partial<JobLimits> {
   readonly fileRoots?: readonly string[];
   /** Directory from which calls may start programs; by default none. */
   readonly programsFolder?: string | undefined;
+  /** The file with the telemetry stores; by default calls fetch nothing. */
+  readonly sourcesFile?: string | undefined;
   /** The recipes that calls may run. */
   readonly stores?: readonly string[] | undefined;
   /** Names of the tools that are marked as long-running in their definition. */
@@ -128,6 +130,7 @@ function startPool(options: PooledExecutorOptions, threads: number): Pool {
     fileRoots: options.fileRoots ?? [],
     programsFolder: options.programsFolder,
     stores: options.stores,
+    sources: { file: options.sourcesFile, stateDirectory: options.stateDirectory },
     // Other calls run at the same time, so a call takes at most half of the cores unless it asks for more.
     toolThreads: {
       defaultCount: Math.min(TOOL_THREADS_DEFAULT_MAX, Math.max(1, Math.floor(availableParallelism() / 2))),

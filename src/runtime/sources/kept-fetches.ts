@@ -1,0 +1,42 @@
+/**
+ * Keeps each fetch in a private folder until it expires. The name of a folder has its key, its start and its expiry, so
+ * that any process can remove it without reading the configuration.
+ */
+import { randomBytes } from 'node:crypto';
+import { readdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { trySyscall } from '../files/file-failures.ts';
+
+const FETCHES_MAX = 16;
+
+interface Folder {
+  readonly path: string;
+  readonly key: string;
+  readonly startMs: number;
+  readonly expiresMs: number;
+}
+
+export function fetchDirectory(stateDirectory: string): string {
+  return join(stateDirectory, 'fetches');
+}
+
+export function newFolder(directory: string, key: string, nowMs: number, keepMs: number): string {
+  return join(directory, [key, nowMs, Math.round(nowMs + keepMs), randomBytes(4).toString('hex')].join('-'));
+}
+
+/** Removes the expired and the surplus folders, and returns the others, newest first. */
+export function expireFetches(directory: string, nowMs: number): readonly Folder[] {
+  const names = trySyscall(() => readdirSync(directory));
+  const folders = ('code' in names ? [] : names)
+    .flatMap((name) => {
+      const [, key, start, expiry] = /^([\da-f]+)-(\d+)-(\d+)-[\da-f]{8}$/.exec(name) ?? [];
+      return key === undefined
+        ? []
+        : [{ path: join(directory, name), key, startMs: Number(start), expiresMs: Number(expiry) }];
+    })
+    .sort((a, b) => b.startMs - a.startMs);
+  const kept = folders.filter(({ expiresMs }) => expiresMs > nowMs).slice(0, FETCHES_MAX);
+  for (const folder of folders)
+    if (!kept.includes(folder)) trySyscall(() => rmSync(folder.path, { recursive: true, force: true }));
+  return kept;
+}

@@ -1,0 +1,90 @@
+/** What a store implements, and what it gets for one fetch. */
+import type { FetchRequest, Window } from '../../kernel/telemetry.ts';
+
+export interface Store {
+  /** Writes nothing if the store has nothing for the scope. What it wrote before it throws is kept. */
+  fetch(job: Job): Promise<void>;
+  scopes(window: Window): Promise<Scopes>;
+  /** Tries the further requests of a fetch, for `quorate doctor`. Returns each problem with its repair. */
+  check?(scopes: Scopes): Promise<readonly StoreError[]>;
+}
+
+export interface Scopes {
+  readonly namespaces: readonly string[];
+  readonly services: readonly string[];
+}
+
+export interface Job extends FetchRequest {
+  /** `nameOf` gets the name of the store. `content` is what the file has, such as `[120, 'record']`. */
+  write(nameOf: (store: string) => string, lines: readonly string[], content: readonly [number, string]): Promise<void>;
+  /** See `StoreResult`. */
+  gap(what: string): void;
+  note(sentence: string): void;
+  sampled(sentence: string): void;
+  /** Resolves when the log stores have finished, and says whether one of them had records. */
+  hasLogs(): Promise<boolean>;
+}
+
+/** A failure of one store. Its message is a clause. */
+export class StoreError extends Error {
+  readonly repair: string;
+  readonly status: number | undefined;
+  /** The budget of bytes or time has ended, and the store has not failed. */
+  readonly isLimit: boolean = false;
+
+  static ofLimit(reason: string, repair: string): StoreError {
+    return Object.assign(new StoreError(reason, repair), { isLimit: true });
+  }
+
+  constructor(reason: string, repair: string, status?: number) {
+    super(reason);
+    this.repair = repair;
+    this.status = status;
+  }
+}
+
+/** A reply of another form makes the code that reads it throw, and that must cost only this store. */
+export function asStoreError(error: unknown): StoreError {
+  if (error instanceof StoreError) return error;
+  if (!(error instanceof TypeError || error instanceof SyntaxError || error instanceof RangeError)) throw error;
+  return unexpectedReply();
+}
+
+export function unexpectedReply(): StoreError {
+  return new StoreError(
+    'the reply is not in the form of this kind of store',
+    'Check kind, and that url is the base address of the API and not a login page.',
+  );
+}
+
+export function listOf(names: string | readonly string[] | undefined, defaults: string): readonly string[] {
+  return names === undefined ? defaults.split(' ') : [names].flat();
+}
+
+export function isoOf(ms: number): string {
+  return new Date(ms).toISOString();
+}
+
+/** The time of day, for a sentence that already has the date. */
+export function clockOf(ms: number): string {
+  return isoOf(ms).slice(11, 19);
+}
+
+/** Divides a window at whole seconds, newest part first. */
+export function splitWindow({ fromMs, untilMs }: Window, parts: number): Window[] {
+  const edgeAt = (at: number): number => untilMs - 1000 * Math.round((at * (untilMs - fromMs)) / parts / 1000);
+  return Array.from({ length: parts }, (_, at) => ({ fromMs: edgeAt(at + 1), untilMs: edgeAt(at) })).filter(
+    (part) => part.fromMs < part.untilMs,
+  );
+}
+
+export function sumOf(values: readonly number[]): number {
+  return values.reduce((sum, each) => sum + each, 0);
+}
+
+const NAMED_MAX = 5;
+
+export function someOf(names: readonly string[], max = NAMED_MAX): string {
+  const shown = names.slice(0, max).map((name) => name.slice(0, 80));
+  return `${shown.join(', ')}${names.length > max ? ` and ${names.length - max} more` : ''}`;
+}
