@@ -1,6 +1,7 @@
 /**
  * The contract that every tool must satisfy: the rules that hosts and models impose, checked against the real registry.
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,6 +25,7 @@ import {
 import { RESULT_BYTES_MAX } from '../src/runtime/registry/limit-result-size.ts';
 import { repairArguments } from '../src/runtime/registry/repair-arguments.ts';
 import { inputSchemaViolations, outputSchemaViolations } from '../src/runtime/registry/schema-rules.ts';
+import { withSources } from '../src/runtime/registry/tool-groups.ts';
 import type { AnyTool } from '../src/runtime/registry/tool-registry.ts';
 import { type NextCall, responseFormatField, seedField, timeLimitField } from '../src/runtime/schemas/common-fields.ts';
 import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
@@ -237,7 +239,7 @@ describe('the list of tools', () => {
   });
 
   test('costs fewer than 10,000 tokens with every tool', ({ annotate }) => {
-    const tokens = countTokens(JSON.stringify({ tools: describeTools(registry) }));
+    const tokens = countTokens(JSON.stringify({ tools: describeTools(withSources(registry)) }));
     process.stdout.write(`tools/list: ${tokens} of ${LIST_TOKENS_MAX} tokens\n`);
     expect(tokens).toBeLessThan(LIST_TOKENS_MAX);
     return annotate(`${tokens} tokens`);

@@ -12,6 +12,7 @@ import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import { assembleIncident, type Incident } from '../../src/engines/logs/table/timeline/incident.ts';
 import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
+import { isPartialFile } from '../../src/kernel/telemetry.ts';
 import { periodOf } from './period.ts';
 import type { LogRequest } from './schema.ts';
 
@@ -30,8 +31,15 @@ export function analyzeSources(
   input: LogRequest,
   budget: Budget,
   onAssembled?: (incident: Incident) => void,
+  hasGaps = false,
 ): Analysis {
-  const analysis = analyzeLogs(sources, input, budget, onAssembled);
+  const ofLogs = analyzeLogs(sources, input, budget, onAssembled);
+  const isPartial = sources.logs.some(({ parts }) => parts.some(({ name }) => isPartialFile(name)));
+  const analysis = isPartial
+    ? withSupportedFindings(ofLogs, sources, true)
+    : hasGaps
+      ? withoutClearance(ofLogs)
+      : ofLogs;
   const { signals } = sources;
   if (signals === undefined) return analysis;
   const measured = measureSignals(signals, periodOf(input, signals));

@@ -14,11 +14,13 @@ import type { LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import { mergeOrigins } from '../../src/engines/logs/table/source-log.ts';
 import type { Answer, Note } from '../../src/kernel/answer.ts';
 import { mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
+import type { FetchManifest } from '../../src/kernel/telemetry.ts';
 import { args, joinText, text } from '../../src/kernel/text.ts';
 import type { Analysis } from './analyze-sources.ts';
 import { clusterAnswer } from './cluster-answer.ts';
 import { describeStateChanges, largestError, linkedError } from './error-answer.ts';
 import type { Quotes } from './excerpts.ts';
+import { hasGaps } from './fetch-notes.ts';
 import { inputNotes } from './input-notes.ts';
 import { formatMoment } from './query/line-text.ts';
 import { describeImpact, describeTotals } from './requests-answer.ts';
@@ -36,10 +38,11 @@ export interface Reported {
   /** The reported findings, most likely first. */
   readonly findings: readonly Diagnosis[];
   readonly quotes: Quotes;
+  readonly fetches: readonly FetchManifest[];
 }
 
 /** `quoted` is the line of the error that the summary quotes. */
-export function reportAnswer({ input, sources, analysis, findings, quotes }: Reported): {
+export function reportAnswer({ input, sources, analysis, findings, quotes, fetches }: Reported): {
   answer: Answer;
   quoted: CitedLine | undefined;
 } {
@@ -70,14 +73,14 @@ export function reportAnswer({ input, sources, analysis, findings, quotes }: Rep
           quotes,
         );
   const { opening = [], totals = [], states = [] } = ofSignals ?? {};
-  const { isMostlyUnread, unread, ...notes } = inputNotes(input, sources, analysis);
+  const { isMostlyUnread, unread, ...notes } = inputNotes(input, sources, analysis, fetches);
   if (sources.logs.every(({ lines }) => lines === 0) && signals === undefined && analysis.partial === undefined)
     return {
       answer: { ...notes, outcome: joinText(['The input is empty: it has no record.', unread]) },
       quoted: undefined,
     };
   const outcome = joinText([
-    analysis.partial !== undefined || signals?.signals.isPartial === true ? 'Partial result.' : '',
+    analysis.partial !== undefined || signals?.signals.isPartial === true || hasGaps(fetches) ? 'Partial result.' : '',
     isMostlyUnread ? `Most of the input was not read. ${unread}` : '',
     hasLogs && !isConclusive && impact.sentences.length === 0 && opening.length === 0 && signals?.origin === undefined
       ? describeTotals(analysis)

@@ -27,6 +27,7 @@ export function briefDiagnosis(
   const listedLeaders = hasTimeline ? leadersToList(leaders, limits.leaders) : [];
   const shown = findings.slice(0, isShort ? 2 : isDiagnosed ? limits.findings : 1);
   const fields = {
+    complete: result.complete,
     origin: result.origin,
     unresolved: result.unresolved,
     findings: shown.map((finding, index) =>
@@ -50,7 +51,7 @@ export function briefDiagnosis(
     bytesMax - textBytes - bytesOf({ ...fields, totals, events: undefined, unrecognized: undefined }),
     isShort,
   );
-  const notShown = totals?.errors === undefined ? undefined : totals.errors - errorsIn(rows);
+  const notShown = totals?.errors === undefined ? undefined : Math.max(0, totals.errors - errorsIn(rows));
   return {
     totals: totals && { ...totals, errors_not_shown: notShown },
     digest: rows,

@@ -30,14 +30,14 @@ export function changeFields(change: Change, quotes: Quotes): Omit<Row, 'rank' |
   return {
     trend,
     service: nameIn(service),
-    ...(isLifetime ? { count: change.nodes.length } : { count, of }),
+    ...(isLifetime ? { count: change.nodes.length } : { count, of, ...basisField(change) }),
     ...defined({
-      baseline: isLifetime || baseline.of === 0 ? undefined : { ...baseline },
+      baseline: isLifetime || baseline.of === 0 ? undefined : { count: baseline.count, of: baseline.of },
       median_ms: hasDurations ? roundMs(change.medianMs) : undefined,
       usual_ms: hasDurations ? roundMs(change.usualMs) : undefined,
       only:
         only &&
-        `${nameIn(only.field)} ${nameIn(only.value)}: ${formatShare(only.counted)}, and ${formatShare(only.others)} others`,
+        `${nameIn(only.field)} ${nameIn(only.value)}: ${formatShare(only.counted)}, and ${formatShare(only.others)} others${change.basis === undefined ? '' : ' in the sample'}`,
       version: version && nameIn(version),
     }),
     at: quotes.placeOf(line),
@@ -50,8 +50,16 @@ export function changeFields(change: Change, quotes: Quotes): Omit<Row, 'rank' |
   };
 }
 
-export function formatShare({ count, of }: Share): string {
-  return `${formatThousands(count)} of ${formatThousands(of)}`;
+const QUALIFIERS = { total: '', estimate: 'about ', minimum: 'at least ', sample: '' } as const;
+
+export function formatShare({ count, of, basis }: Share): string {
+  const [ofCount, ofAll] = [basis?.count, basis?.of].map((each) => QUALIFIERS[each ?? 'total']);
+  return `${count === 0 ? '' : ofCount}${formatThousands(count)} of ${ofAll}${formatThousands(of)}${basis?.of === 'sample' ? ' sampled' : ''}`;
+}
+
+/** The fields of a row that a sample has shaped. */
+export function basisField({ basis }: Pick<Share, 'basis'>): Pick<Row, 'basis'> {
+  return basis === undefined ? {} : { basis: { ...basis } };
 }
 
 /** The name of a service, a route or a version comes from the logs. */

@@ -18,7 +18,7 @@ import { UNDATED_MS } from '../../src/engines/logs/table/timeline/log-times.ts';
 import { present } from '../../src/kernel/answer.ts';
 import type { BriefResult } from '../../src/kernel/brief-result.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { changeFields, formatShare, linesOfChange, nameIn, OTHER_SERVICES_MAX } from './change-report.ts';
+import { basisField, changeFields, formatShare, linesOfChange, nameIn, OTHER_SERVICES_MAX } from './change-report.ts';
 import { compactMessage } from './compact-message.ts';
 import { describeDominantValue } from './dominant-value.ts';
 import type { Quotes } from './excerpts.ts';
@@ -86,9 +86,13 @@ export function digestFields(
     return { fromMs: span.fromMs, row: { rank: index + 1, trend, ...defined({ service }), ...times, ...rest } };
   });
   const digest = entries.sort((a, b) => a.fromMs - b.fromMs).map(({ row }) => row);
-  const { records, errors, warnings } = measurements;
+  const { records, errors, warnings, estimates } = measurements;
   const hasLevels = errors + warnings > 0 || mergeOrigins(incident.logs).has('level');
-  const totals = { records, ...(hasLevels && { errors, warnings, errors_not_shown: errors - errorsIn(digest) }) };
+  const totals = {
+    records,
+    ...(hasLevels && { errors, warnings, errors_not_shown: Math.max(0, errors - errorsIn(digest)) }),
+    ...(estimates.length > 0 && { estimates: [...estimates] }),
+  };
   return { digest, ...defined({ digest_omits: all.length - digest.length || undefined }), totals };
 }
 
@@ -112,11 +116,14 @@ function timesOf({ fromMs, untilMs }: Span, logs: LogSpan): Pick<Row, 'first' | 
   return defined({ first, last: last === first ? undefined : last });
 }
 
-function courseFields(lines: Omit<SortedLines, 'lineAt'> & Span): Pick<Row, 'course'> {
+/** `total` is above the number of lines if they are a sample. */
+function courseFields(lines: Omit<SortedLines, 'lineAt'> & Span, total: number): Pick<Row, 'course'> {
   const hasCourse = lines.count >= COURSE.countMin && lines.untilMs - lines.fromMs >= 1000 * COURSE.parts;
   // The sorted times of a long log are rounded.
   const span = { fromMs: lines.timeAt(0), untilMs: lines.timeAt(lines.count - 1) };
-  return hasCourse ? { course: courseOf(lines, span, COURSE.parts) } : {};
+  return hasCourse
+    ? { course: courseOf(lines, span, COURSE.parts).map((count) => Math.round((count * total) / lines.count)) }
+    : {};
 }
 
 function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interpretation, quotes: Quotes): Entry {
@@ -151,6 +158,9 @@ function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interp
       trend,
       service: nameIn(service),
       count: changes.length,
+      ...(changes.some(({ line }) => analysis.measurements.table.weightOf(line) > 1) && {
+        basis: { count: 'sample' as const },
+      }),
       ...defined({
         subject: nameIn(subject) || undefined,
         changes: changes.length > 1 ? listChanges(changes, incident) : undefined,
@@ -166,14 +176,14 @@ function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interp
   const common = { service: nameIn(head.service), ...defined({ level: levelOf(head) }) };
   if (row.kind === 'startup') {
     const all = [head, ...others];
-    const count = all.reduce((sum, each) => sum + each.count, 0);
     const nodes = nodeFields(all.flatMap((each) => each.nodes));
     return {
       ...hullOf(all),
       fields: {
         trend: 'startup',
         ...(all.every(({ service }) => service === head.service) ? common : defined({ level: levelOf(head) })),
-        count,
+        count: all.reduce((sum, each) => sum + each.total, 0),
+        ...basisOf(all),
         ...nodes,
         ...located(head.line),
         excerpt: `${others.length === 0 ? '' : `(one of ${all.length} messages) `}${quotes.withCauseOf(head.line, SHORT_LENGTH_MAX)}`,
@@ -187,9 +197,10 @@ function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interp
     trend: head.trend,
     ...common,
     ...(head.isOngoing && { ongoing: true }),
-    count: head.count,
+    count: head.total,
+    ...basisOf([head, ...quotedOthersOf(row)]),
     ...(head.variants > 1 && { variants: head.variants }),
-    ...courseFields(head),
+    ...courseFields(head, head.total),
     nodes: namesOf(head.nodes),
     ...(head.isOnSomeNodes && { some_nodes: true }),
     ...located(head.line),
@@ -198,6 +209,10 @@ function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interp
     ...errorFields(row, analysis, quotes),
   };
   return { fromMs: head.fromMs, untilMs: head.untilMs, fields };
+}
+
+function basisOf(groups: readonly ErrorGroup[]): Pick<Row, 'basis'> {
+  return groups.some(({ total, count }) => total > count) ? { basis: { count: 'estimate' } } : {};
 }
 
 function levelOf({ level }: ErrorGroup): Row['level'] {
@@ -209,7 +224,12 @@ function totalFields(total: RequestTotal, logs: LogSpan): Partial<Row> {
   const worst = periods.toSorted((a, b) => b.score - a.score).slice(0, PERIODS_MAX);
   const listed = periods
     .filter((each) => worst.includes(each))
-    .map((each) => ({ ...timesOf(each, logs), count: each.count, of: each.of }));
+    .map((each) => ({
+      ...timesOf(each, logs),
+      count: each.count,
+      of: each.of,
+      ...(each.basis?.of !== total.basis?.of && basisField(each)),
+    }));
   const services = others
     .slice(0, OTHER_SERVICES_MAX)
     .map((other) => `${nameIn(other.service)}: ${formatShare(other)}`);
@@ -217,7 +237,8 @@ function totalFields(total: RequestTotal, logs: LogSpan): Partial<Row> {
     ...(periods.at(-1)?.isOngoing && { ongoing: true }),
     count,
     of,
-    ...courseFields(total),
+    ...basisField(total),
+    ...courseFields({ ...total, ...total.hits }, count),
     ...(listed.length > 0 && { periods: listed }),
     ...(services.length > 0 && { also_in: services }),
   };
@@ -248,7 +269,7 @@ function errorFields(
       service: other.service === head.service ? undefined : nameIn(other.service),
       level: other.level === head.level ? undefined : (levelOf(other) ?? ('none' as const)),
     }),
-    count: other.count,
+    count: other.total,
     ...defined({
       last: timesOf(other, incident).last,
       excerpt: other.text === head.text ? undefined : quotes.withCauseOf(other.line, SHORT_LENGTH_MAX),

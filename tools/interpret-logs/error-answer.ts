@@ -33,7 +33,7 @@ export function linkedError(
   const { firstError } = failures?.worst ?? {};
   // Spans show the first failure better, because some services may log no trace ids.
   if (firstError !== undefined && signals?.impact?.firstFailure === undefined) {
-    const sentence = text`In ${formatShare(firstError)} traces, the first error is ${quoteLine(firstError.line, quotes)}.`;
+    const sentence = text`In ${formatShare(firstError)} ${failures?.basis?.count === 'estimate' ? 'sampled ' : ''}traces, the first error is ${quoteLine(firstError.line, quotes)}.`;
     return { sentence, line: firstError.line, onsetMs: firstError.line.timeMs };
   }
   if (linked?.near === undefined) return undefined;
@@ -42,7 +42,8 @@ export function linkedError(
     const failure = text`${nameIn(history.subject || history.service)} ended with this ${NOUNS[group.level]} ${timesText(group)}: ${quoteLine(group.line, quotes)}.`;
     return { sentence: failure, line: group.line, onsetMs: group.fromMs };
   }
-  const noun = history === undefined ? 'failed request' : 'abnormal exit';
+  const request = failures?.basis?.count === 'estimate' ? 'sampled failed request' : 'failed request';
+  const noun = history === undefined ? request : 'abnormal exit';
   const share = of === 1 ? `The ${noun}` : `${formatShare({ count: near, of })} ${noun}s`;
   const whose = history === undefined ? '' : ` of ${nameIn(history.subject || history.service)}`;
   const sentence = text`${share}${whose} ${near === 1 ? 'is' : 'are'} within ${LINK_MS / 1000} s of one ${NOUNS[group.level]} of ${nameIn(group.service)}, logged ${timesText(group)}${variantsOf(group)}: ${quoteLine(group.line, quotes)}.`;
@@ -71,8 +72,8 @@ function variantsOf({ hasException, templates, variants }: ErrorGroup): string {
   return hasException && messages > 1 ? `, in ${messages} messages with one exception` : '';
 }
 
-function timesText({ count }: ErrorGroup): string {
-  return count === 1 ? 'once' : `${formatThousands(count)} times`;
+function timesText({ count, total }: ErrorGroup): string {
+  return total === 1 ? 'once' : `${total > count ? 'about ' : ''}${formatThousands(total)} times`;
 }
 
 const VERBS: Readonly<Record<StateChangeKind, string>> = {

@@ -17,6 +17,7 @@ import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timel
 import { present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
+import type { FetchManifest } from '../../src/kernel/telemetry.ts';
 import { runbookCalls } from './advice.ts';
 import { analyzeSources } from './analyze-sources.ts';
 import { reportAnswer } from './answer.ts';
@@ -27,6 +28,7 @@ import { digestFields, linesOfDigest } from './digest-report.ts';
 import { eventRow, keyEvents } from './event-rows.ts';
 import type { Quotes } from './excerpts.ts';
 import { quoteLocations } from './excerpts.ts';
+import { hasGaps } from './fetch-notes.ts';
 import { citedLinesOf, episodeFields, findingRow, selectFindings } from './findings-report.ts';
 import { linesOfFlood } from './flood-answer.ts';
 import { renderDiagrams } from './incident-diagram.ts';
@@ -62,9 +64,13 @@ const LIMITS = {
   },
 } as const;
 
-export function handleInterpretLogs(input: LogRequest, context: LogContext): AnsweredLogReport {
+export function handleInterpretLogs(
+  input: LogRequest,
+  context: LogContext,
+  fetches: readonly FetchManifest[] = [],
+): AnsweredLogReport {
   const { sources, onAssembled } = loadSources(input, context);
-  const interpretation = analyzeSources(sources, input, context.budget, onAssembled);
+  const interpretation = analyzeSources(sources, input, context.budget, onAssembled, hasGaps(fetches));
   const { situation, incident, digest, signals } = interpretation;
   const { response_format: format, include } = input;
   const limits = LIMITS[format === 'detailed' ? 'detailed' : 'concise'];
@@ -87,9 +93,17 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
   const focus = first ?? { fromMs: outages[0] === undefined ? (situation.fromMs ?? 0) : startOf(outages[0]) };
   const entries = buildTimeline(situation);
   const calls = first === undefined ? [] : runbookCalls(first, situation, input.system);
-  const { answer, quoted } = reportAnswer({ input, sources, analysis: interpretation, findings: topFindings, quotes });
+  const { answer, quoted } = reportAnswer({
+    input,
+    sources,
+    analysis: interpretation,
+    findings: topFindings,
+    quotes,
+    fetches,
+  });
   const fields = {
     answer,
+    ...(hasGaps(fetches) && { complete: false }),
     ...defined({ origin: (signals?.origin && nameIn(signals.origin)) || undefined }),
     ...digestFields(rows, limits.digest, interpretation, quotes),
     ...(unresolved.length > 0 && { unresolved }),
@@ -104,12 +118,7 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     events: selectEvents(focus, situation, input).map((event) => eventRow(event, situation, sources)),
     clock_skew: clocksOf(incident),
     coverage: { ...coverageOf(incident, format), ...(sources.signals && signalCoverageOf(sources.signals)) },
-    roles: {
-      ...(sources.signals === undefined || incident.writers.length > 0
-        ? rolesField(originsOfAll(sources), incident.writers.length)
-        : Object.fromEntries([...originsOfAll(sources)].map(([role, names]) => [role, nameIn([...names].join(', '))]))),
-      ...defined({ metric_service: sources.signals && serviceOriginOf(sources.signals) }),
-    },
+    roles: rolesOf(sources, incident),
     unrecognized: unknown.map((line) => ({ ...cite(line), continuation: undefined, count: line.count })),
   };
   const evidence = topFindings.slice(0, 1).map(({ cause, evidence: cited }) => ({
@@ -132,6 +141,16 @@ export function handleInterpretLogs(input: LogRequest, context: LogContext): Ans
     evidence,
     references: [],
     ...(calls.length > 0 && { next_calls: calls }),
+  };
+}
+
+function rolesOf(sources: LogSources, { writers }: Incident): LogReport['roles'] {
+  const origins = originsOfAll(sources);
+  return {
+    ...(sources.signals === undefined || writers.length > 0
+      ? rolesField(origins, writers.length)
+      : Object.fromEntries([...origins].map(([role, names]) => [role, nameIn([...names].join(', '))]))),
+    ...defined({ metric_service: sources.signals && serviceOriginOf(sources.signals) }),
   };
 }
 

@@ -163,7 +163,7 @@ const STRIP_BINS_MAX = 2000;
 const STRIP_TEXT_MAX = 160;
 
 function stripOf(group: ErrorGroup, period: Period, focus: Period, quotes: Quotes): MessageStrip {
-  const { fromMs, untilMs, service, level, count, line } = group;
+  const { fromMs, untilMs, service, level, count, total, line } = group;
   const spanMs = period.untilMs - period.fromMs;
   // Bins of less than a second would exaggerate the peak rate.
   const bins = Math.ceil(
@@ -175,10 +175,10 @@ function stripOf(group: ErrorGroup, period: Period, focus: Period, quotes: Quote
     fromMs,
     untilMs,
     service,
-    label,
+    label: total > count ? `estimated ${label}` : label,
     isAlarming: level !== 'failure',
-    count,
-    counts: courseOf(group, period, bins),
+    count: total,
+    counts: courseOf(group, period, bins).map((each) => Math.round((each * total) / count)),
     ...quoted,
   };
 }

@@ -14,9 +14,11 @@ import { type Additions, type IgnoredInput, mergeAdditions, minor } from '../../
 import { attempt } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
+import type { FetchManifest } from '../../src/kernel/telemetry.ts';
 import { arg, listText, text } from '../../src/kernel/text.ts';
 import type { Analysis } from './analyze-sources.ts';
 import { nameIn } from './change-report.ts';
+import { notesOfReport } from './fetch-notes.ts';
 import { ignoredQueryArguments } from './query/query-arguments.ts';
 import { describeAmbiguousZones, describeFailedCells, describeInvalidText } from './reading-notes.ts';
 import type { LogRequest } from './schema.ts';
@@ -48,7 +50,12 @@ export interface InputNotes extends Additions {
   readonly isMostlyUnread: boolean;
 }
 
-export function inputNotes(input: LogRequest, sources: LogSources, analysis: Analysis): InputNotes {
+export function inputNotes(
+  input: LogRequest,
+  sources: LogSources,
+  analysis: Analysis,
+  fetches: readonly FetchManifest[],
+): InputNotes {
   const { incident: situation } = analysis;
   const { unread, ...ofFiles } = fileNotes(sources);
   // A container that cannot start has an empty log.
@@ -62,6 +69,7 @@ export function inputNotes(input: LogRequest, sources: LogSources, analysis: Ana
           ),
         ];
   const notes = mergeAdditions(
+    fetches.length === 0 ? undefined : notesOfReport(fetches),
     limitNotes(analysis, sources),
     {
       conditions: [
@@ -74,7 +82,10 @@ export function inputNotes(input: LogRequest, sources: LogSources, analysis: Ana
     ofFiles,
     nameNotes(sources, situation),
     systemNotes(input, sources),
-    periodNotes(input, situation, analysis.measurements.records, sources.signals !== undefined),
+    // The notes of a fetch state its period.
+    input.scope !== undefined && (analysis.measurements.records > 0 || situation.fromMs === undefined)
+      ? undefined
+      : periodNotes(input, situation, analysis.measurements.records, sources.signals !== undefined),
     clockNotes(situation, analysis.situation),
     overlapNotes(sources),
     { conditions: describeFailedCells(sources.logs), details: [describeInvalidText(sources.logs)].filter(Boolean) },

@@ -13,7 +13,7 @@ import { formatTimestamp } from '../../src/kernel/calendar.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { formatSeconds, type Outage, type OutageTrigger } from '../../src/kernel/outage.ts';
-import { nameIn } from './change-report.ts';
+import { basisField, nameIn } from './change-report.ts';
 import type { Cite } from './excerpts.ts';
 import type { LogReport } from './schema.ts';
 import { countedImpact } from './signal-answer.ts';
@@ -54,15 +54,15 @@ export function spanOutageFields(measured: SignalMeasurements): Pick<LogReport, 
     isOngoing || impact.isFromStart === true
       ? { min_length_s: secondsOf(untilMs - fromMs), ...(isOngoing && { ongoing: true }) }
       : { length_s: secondsOf(untilMs - fromMs) };
-  const requests = { service: nameIn(impact.service), failed: count, of };
+  const requests = { service: nameIn(impact.service), failed: count, of, ...basisField(impact) };
   const start = { started_at: formatTimestamp(Math.round(fromMs)), start_s: secondsOf(fromMs - signals.fromMs) };
   return { outages: [{ ...start, ...length, basis: 'refusals', scope: 'node', requests, evidence: [] }] };
 }
 
 /** The service with the most requests is nearest to the clients. */
-function requestsOf(change: Change): { service: string; failed: number; of: number } {
-  const [{ service, count, of }] = [change, ...(change.others ?? [])].sort((a, b) => b.of - a.of) as [Change];
-  return { service: nameIn(service), failed: count, of };
+function requestsOf(change: Change): NonNullable<LogReport['outages']>[number]['requests'] {
+  const [largest] = [change, ...(change.others ?? [])].sort((a, b) => b.of - a.of) as [Change];
+  return { service: nameIn(largest.service), failed: largest.count, of: largest.of, ...basisField(largest) };
 }
 
 /** The clauses of a conclusion. Each becomes a sentence. */

@@ -1,9 +1,11 @@
 /** Words the parts of a report that follow its summary. The terminal and the page show them in this order. */
 
+import type { Share } from '../../src/engines/logs/measure/compare.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';
 import { formatSeconds } from '../../src/kernel/outage.ts';
 import type { IncidentPart, PartItem } from '../../src/render/diagrams/incident-page.ts';
+import { formatShare } from './change-report.ts';
 import { errorsIn } from './digest-report.ts';
 import type { LogReport } from './schema.ts';
 
@@ -19,7 +21,11 @@ export function reportParts(report: Report, rowsMax = Number.POSITIVE_INFINITY):
   const { findings, outages = [], digest = [], timeline, episodes } = report;
   const [first, ...others] = findings;
   const rows = digest.filter(({ rank }) => rank <= rowsMax);
-  const left = (report.totals?.errors ?? 0) - errorsIn(rows);
+  const left = Math.max(0, (report.totals?.errors ?? 0) - errorsIn(rows));
+  const about =
+    rows.some(({ level, basis }) => level === 'error' && basis) || report.totals?.estimates?.includes('errors')
+      ? 'about '
+      : '';
   const evidence = first?.evidence ?? [];
   const parts: IncidentPart[] = [
     { heading: 'Do now', style: 'steps', items: itemsOf(first?.recovery), isEssential: true },
@@ -28,7 +34,7 @@ export function reportParts(report: Report, rowsMax = Number.POSITIVE_INFINITY):
       style: 'quotations',
       items: [
         ...rows.map(digestItem),
-        ...(left === 0 ? [] : [{ label: `not shown: ${plural(left, 'error')}`, lines: [] }]),
+        ...(left === 0 ? [] : [{ label: `not shown: ${about}${plural(left, 'error')}`, lines: [] }]),
       ],
       isEssential: true,
     },
@@ -80,7 +86,7 @@ function digestItem(row: Row): PartItem {
     row.course && `course ${row.course.join(' ')}`,
     row.changes?.join(', '),
     row.periods
-      ?.map((each) => `${each.count} of ${each.of} from ${each.first} to ${each.last ?? each.first}`)
+      ?.map((each) => `${shareText({ basis: row.basis, ...each })} from ${each.first} to ${each.last ?? each.first}`)
       .join(', '),
     row.after && `after ${row.after}`,
     row.median_ms === undefined ? '' : `median ${row.median_ms} ms, usually ${row.usual_ms ?? '?'} ms`,
@@ -119,11 +125,17 @@ const UNITS: Readonly<Record<string, string>> = {
   silent: 'source',
 };
 
-function describeCount({ trend, level, count, of, baseline, trace, changes }: Row): string {
+function describeCount({ trend, level, count, of, baseline, trace, changes, basis }: Row): string {
   const ofRecords = level === undefined ? 'record' : level === 'warn' ? 'warning' : 'error';
   const unit = trend === 'silent' && trace !== undefined ? 'span' : changes ? 'record' : (UNITS[trend] ?? ofRecords);
-  if (of === undefined) return plural(count, unit);
-  return `${count} of ${plural(of, unit)}${baseline === undefined ? '' : ` (otherwise ${baseline.count} of ${baseline.of})`}`;
+  if (of === undefined)
+    return `${basis?.count === 'estimate' ? 'about ' : ''}${plural(count, basis?.count === 'sample' ? `sampled ${unit}` : unit)}`;
+  return `${shareText({ count, of, basis })} ${unit}${of === 1 ? '' : 's'}${baseline === undefined ? '' : ` (otherwise ${baseline.count} of ${baseline.of})`}`;
+}
+
+/** The rows have no separators, so that a number can be searched for. */
+function shareText(share: Share): string {
+  return formatShare(share).replaceAll(',', '');
 }
 
 function countPrefix({ count }: { readonly count: number }): string {

@@ -49,7 +49,9 @@ export function describeImpact(
   const more = named.length > OTHERS_MAX ? [`some to ${plural(named.length - OTHERS_MAX, 'other service')}`] : [];
   const sentences = present([
     failures && describeFailures(failures, incident, quotes),
-    shares.length === 0 ? '' : `In the whole input, so did ${formatList([...shares, ...more])}.`,
+    shares.length === 0
+      ? ''
+      : `In the ${incident.period === undefined ? 'whole input' : 'period'}, so did ${formatList([...shares, ...more])}.`,
     change && text`${describePeriod(change, incident)}, ${describeChange(change, measurements, quotes)}.`,
     describeFurther(further, incident),
   ]);
@@ -60,10 +62,10 @@ function describeFailures(total: RequestTotal, incident: Incident, quotes: Quote
   const { count, service, periods, worst } = total;
   const where = describeSeparator(worst, quotes);
   const requests = `requests to ${nameIn(service)} failed`;
-  if (count === total.of && count > 1)
+  if (count === total.of && count > 1 && total.basis === undefined)
     return `${formatThousands(count)} ${requests}, ${describeTimes({ ...total, isOngoing: false }, incident)}. It logged no other request.`;
   if (periods.length === 1 && worst.count === count)
-    return `${describePeriod(worst, incident)}, ${formatShare(worst)} ${requests} (otherwise 0 of ${formatThousands(total.of - worst.of)})${where}.`;
+    return `${describePeriod(worst, incident)}, ${formatShare(worst)} ${requests} (otherwise ${formatShare(total.basis === undefined ? { count: 0, of: total.of - worst.of } : worst.baseline)})${where}.`;
   if (periods.length === 0)
     return `${formatShare(total)} ${requests}, ${describeTimes({ ...total, isOngoing: false }, incident)}${where}.`;
   const largest = periods.toSorted((a, b) => b.count - a.count).slice(0, PERIODS_MAX);
@@ -71,7 +73,9 @@ function describeFailures(total: RequestTotal, incident: Incident, quotes: Quote
   const rest = listed.reduce((left, each) => left - each.count, count);
   const parts = [
     ...listed.map((each) => `${formatShare(each)} ${describeTimes(each, incident)}${each === worst ? where : ''}`),
-    ...(rest > 0 ? [`${formatThousands(rest)} at other times`] : []),
+    ...(rest > 0
+      ? [`${total.basis?.count === 'estimate' ? 'about ' : ''}${formatThousands(rest)} at other times`]
+      : []),
   ];
   return `${formatShare(total)} ${requests}: ${parts.join('; ')}.`;
 }
@@ -93,7 +97,7 @@ function describeChange(change: Change, { table, requests }: Measurements, quote
   // The baseline of the comparison leaves out the other periods, even those that are too weak for a row.
   const all = requests.services.find((each) => table.services[each.service] === change.service);
   const baseline =
-    all !== undefined && (trend === 'slow' || trend === 'rejected')
+    all !== undefined && all.estimate === undefined && (trend === 'slow' || trend === 'rejected')
       ? { count: all.hits[trend].length - change.count, of: all.times.length - change.of }
       : change.baseline;
   const otherwise = baseline.of === 0 ? '' : ` (otherwise ${formatShare(baseline)})`;
@@ -133,10 +137,10 @@ export function describeFurther(incidents: readonly Span[], incident: Pick<Incid
 
 /** Counts only what the lines have, so that it denies nothing that was not read. */
 export function describeTotals({ measurements, incident, digest, partial }: Analysis): string {
-  const { records, errors, warnings, services, requests } = measurements;
+  const { records, errors, warnings, services, requests, estimates, table } = measurements;
   if (records === 0) return 'No record was analyzed.';
   const count = (number: number, noun: string): string =>
-    `${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
+    `${estimates.some((name) => name === `${noun}s`) ? 'about ' : ''}${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
   const { fromMs = 0, untilMs = 0, period, logs, writers } = incident;
   const span = limitToPeriod(period, { fromMs, untilMs });
   // The logs of a partial result end at different times.
@@ -154,7 +158,7 @@ export function describeTotals({ measurements, incident, digest, partial }: Anal
       : []),
     ...(served > 0
       ? [
-          `${count(served, 'request')}, of which 0 failed${rejected === 0 ? '' : ` and ${formatThousands(rejected)} were rejected with a 4xx status`}`,
+          `${count(served, table.weightMax > 1 ? 'sampled request' : 'request')}, of which 0 failed${rejected === 0 || table.weightMax > 1 ? '' : ` and ${formatThousands(rejected)} were rejected with a 4xx status`}`,
         ]
       : []),
   ];

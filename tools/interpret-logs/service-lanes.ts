@@ -24,19 +24,19 @@ export class RequestBins {
   }
 
   /** The duration is negative if it is not known. */
-  add(timeMs: number, hasFailed: boolean, durationMs: number): void {
+  add(timeMs: number, hasFailed: boolean, durationMs: number, weight = 1): void {
     const bin = this.sums[binOf(timeMs, this.period)];
     if (bin === undefined) return;
-    bin.requests++;
-    bin.failed += Number(hasFailed);
-    bin.timed += Number(durationMs >= 0);
-    bin.ms += Math.max(0, durationMs);
+    bin.requests += weight;
+    bin.failed += weight * Number(hasFailed);
+    bin.timed += weight * Number(durationMs >= 0);
+    bin.ms += weight * Math.max(0, durationMs);
   }
 
   finish(): ServiceLane['bins'] {
     return this.sums.map(({ requests, failed, timed, ms }) => ({
-      requests,
-      failed,
+      requests: Math.round(requests),
+      failed: Math.round(failed),
       meanMs: timed === 0 ? undefined : ms / timed,
     }));
   }
@@ -55,7 +55,7 @@ export function serviceLanesOf(
       if (isRequest(record))
         requests
           .get(table.services[record.service] as string)
-          ?.add(record.timeMs, record.status >= 500, record.durationMs);
+          ?.add(record.timeMs, record.status >= 500, record.durationMs, table.weightAt(record.position));
     });
   const hasFailed = ({ failed }: { readonly failed: number }): boolean => failed > 0;
   const byService = Map.groupBy(

@@ -96,7 +96,9 @@ export function describeSignals(
         : '',
       isCaller ? `Other calls from or to ${nameIn(origin)} were slow too.` : '',
       describeFurther(further, { writers: [] }),
-      ofSpans.some((each) => !isStated(each)) ? 'Spans are counted as exported, and may be a sample.' : '',
+      ofSpans.some((each) => !isStated(each) && each.basis === undefined)
+        ? 'Spans are counted as exported, and may be a sample.'
+        : '',
     ]),
   };
 }

@@ -12,7 +12,7 @@ import type { Series } from '../../src/engines/logs/table/signals/series-table.t
 import { present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
-import { formatShare, nameIn, roundMs } from './change-report.ts';
+import { basisField, formatShare, nameIn, roundMs } from './change-report.ts';
 import { shorten } from './query/line-text.ts';
 import type { LogReport } from './schema.ts';
 import { stateFields } from './state-answer.ts';
@@ -120,6 +120,7 @@ function spanFields(change: SpanChange, signals: Signals): SignalRow['fields'] {
     ...defined({ service: nameIn(service) || undefined }),
     count,
     of,
+    ...basisField(change),
     ...defined({
       baseline: baseline.of === 0 ? undefined : { ...baseline },
       caller: (caller ?? first?.caller) && nameIn(caller ?? first?.caller ?? ''),

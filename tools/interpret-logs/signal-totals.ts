@@ -5,10 +5,12 @@ import type { SignalMeasurements } from '../../src/engines/logs/measure/signals/
 import { criticalPathOf, longestRootOf, type PathStep } from '../../src/engines/logs/measure/signals/trace-paths.ts';
 import { isInPeriod, limitToPeriod } from '../../src/engines/logs/model/period.ts';
 import { hasFailed, requestedService, type Spans } from '../../src/engines/logs/table/signals/link-spans.ts';
+import type { Signals } from '../../src/engines/logs/table/signals/read-signals.ts';
 import { countSignalRows } from '../../src/engines/logs/table/signals/signal-rows.ts';
 import { FLAGS } from '../../src/engines/logs/table/signals/span-table.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { formatThousands } from '../../src/kernel/format-time.ts';
+import { isPartialFile } from '../../src/kernel/telemetry.ts';
 import { joinText, quote, type Text, text } from '../../src/kernel/text.ts';
 import { nameIn } from './change-report.ts';
 import { describeSpans, quoteSpan } from './signal-answer.ts';
@@ -47,7 +49,7 @@ function count(number: number, noun: string): string {
 function describeContent(measured: SignalMeasurements, rows: Uint32Array): string {
   const { signals, period } = measured;
   const objects = describeObjects(signals.cluster).read;
-  const timed = present([countSpans(signals.spans, rows), countSamples(measured)]);
+  const timed = present([countSpans(signals, rows), countSamples(measured)]);
   if (timed.length === 0)
     return `The exports have ${objects || `no ${signals.series.length > 0 ? 'sample in the selected period' : 'pod, node, ReplicaSet or event'}`}.`;
   const { fromMs, untilMs } = limitToPeriod(period, signals);
@@ -57,14 +59,14 @@ function describeContent(measured: SignalMeasurements, rows: Uint32Array): strin
   return `${opening} ${present([...timed, objects]).join(', and ')}.`;
 }
 
-function countSpans(spans: Spans, rows: Uint32Array): string {
+function countSpans({ spans, files }: Signals, rows: Uint32Array): string {
   if (spans.length === 0) return '';
   const requests = rows.filter((row) => requestedService(spans, row) >= 0);
   const failed = requests.filter((row) => hasFailed(spans, row)).length;
   const traces =
     rows.length === spans.length ? spans.traces.length : new Set(rows.map((row) => spans.trace[row] as number)).size;
   const outcome = failed === 0 && countUnread(spans) > 0 ? '' : `, of which ${formatThousands(failed)} failed`;
-  return `${count(rows.length, 'span')} in ${count(traces, 'trace')}, with ${count(requests.length, 'request')}${outcome}`;
+  return `${files.some(({ name }) => isPartialFile(name)) ? 'a sample of ' : ''}${count(rows.length, 'span')} in ${count(traces, 'trace')}, with ${count(requests.length, 'request')}${outcome}`;
 }
 
 function countSamples({ signals, served, period, unknownStatus }: SignalMeasurements): string {

@@ -6,6 +6,8 @@ import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
 import { runSql, type SqlRequest } from '../../src/runtime/sql/select.ts';
 import { briefDiagnosis } from './brief-diagnosis.ts';
+import { withFetchNotes } from './fetch-notes.ts';
+import { fetchScope, findSavedFetches } from './fetched-input.ts';
 import { handleInterpretLogs } from './handler.ts';
 import { ignoredArguments } from './input-notes.ts';
 import { answerQuery } from './query/answer-query.ts';
@@ -83,14 +85,27 @@ export const interpretLogs = defineTool({
     },
     { title: 'No log at all', input: {}, fails: 'input/missing' },
   ],
+  sourcesArgument: 'scope',
   run: async (request, context) => {
-    const { paths = [], query } = request;
-    const unpacked = await withArchives([...paths, ...(query?.baseline ?? [])], { ...context, products: LOG_PRODUCTS });
-    if (query?.sql !== undefined) return answerSql(request, { ...query, sql: query.sql }, { ...context, ...unpacked });
-    if (query !== undefined) return answerQuery(request, query, unpacked);
-    const given = context.providedArguments?.includes('response_format') === true ? request : {};
-    const format = isBrief(given, context.showPage !== undefined) ? 'brief' : request.response_format;
-    return handleInterpretLogs({ ...request, response_format: format }, unpacked);
+    const fetched = request.scope && (await fetchScope(request, request.scope, context));
+    const { paths = [], query } = fetched?.request ?? request;
+    const own = { ...context, files: fetched?.files ?? context.files, products: LOG_PRODUCTS };
+    const unpacked = await withArchives([...paths, ...(query?.baseline ?? [])], own);
+    const {
+      request: input,
+      files,
+      fetches,
+    } = fetched ? { ...fetched, files: unpacked.files } : findSavedFetches(request, unpacked);
+    const reading = { ...own, files };
+    if (query === undefined) {
+      const given = context.providedArguments?.includes('response_format') === true ? request : {};
+      const format = isBrief(given, context.showPage !== undefined) ? 'brief' : request.response_format;
+      return handleInterpretLogs({ ...input, response_format: format }, reading, fetches);
+    }
+    const { sql } = query;
+    const report =
+      sql === undefined ? answerQuery(input, query, reading) : await answerSql(input, { ...query, sql }, reading);
+    return withFetchNotes(report, fetches, sql !== undefined);
   },
   thread: () => (request) => runSql(request as SqlRequest),
   ignored: ignoredArguments,

@@ -58,9 +58,10 @@ function isLoggedFailure({
   trace,
   caller,
   baseline,
+  basis,
 }: NonNullable<LogReport['digest']>[number]): boolean {
   const isOfLogs = (trace ?? caller ?? baseline) === undefined;
-  return trend === 'failed' && (periods !== undefined || (isOfLogs && isMostlyFailed({ count, of })));
+  return trend === 'failed' && (periods !== undefined || (isOfLogs && isMostlyFailed({ count, of, basis })));
 }
 
 export function exitCodeOfFailure({ code }: Failure): ExitCode {

@@ -18,6 +18,7 @@ const COLUMNS = {
   fields: 'TEXT',
   file: 'TEXT',
   line: 'INTEGER',
+  weight: 'REAL',
 } as const;
 
 /** One row for each source, also for one that logged nothing. */
@@ -74,7 +75,8 @@ export function tablesWith(columns: readonly string[]): Record<keyof typeof TABL
   return { ...TABLES, logs: Object.fromEntries(Object.entries(COLUMNS).map(typeOf)) };
 }
 
-export const COLUMN_NAMES = Object.keys(COLUMNS);
+/** Only an answer about a sample names `weight`. */
+export const COLUMN_NAMES = Object.keys(COLUMNS).filter((name) => name !== 'weight');
 
 export const SQL_EXAMPLES = [
   "SELECT service, cause, min(time), count(*) FROM logs WHERE level='error' GROUP BY 1,2",

@@ -1,5 +1,6 @@
 /** Joins the files of one export, such as a table per minute, so that a pod is one source in all of them. */
 
+import { wholeNameOf } from '../../../kernel/telemetry.ts';
 import type { LogContext } from '../input/log-call.ts';
 import type { ListedLog } from '../input/open-logs.ts';
 import type { AssignedRoles } from '../syntax/roles.ts';
@@ -17,7 +18,10 @@ export function joinExports(
 ): readonly ListedLog[] {
   const isCandidate = ({ name, node }: ListedLog): boolean => node === undefined && isExportName(name);
   if (logs.filter(isCandidate).length < 2) return logs;
+  const sampled = new Set(logs.flatMap(({ name }) => (wholeNameOf(name) === name ? [] : [wholeNameOf(name)])));
   const keyOf = (log: ListedLog): string | ListedLog => {
+    // The samples of one store may each have other fields.
+    if (sampled.has(wholeNameOf(log.name))) return wholeNameOf(log.name);
     const [first] = log.files;
     const inspected = first !== undefined && isCandidate(log) ? inspectFile(first, context, roles) : undefined;
     const { sourceField, sourcePlace, container } =

@@ -8,9 +8,17 @@ import { countWhile } from '../model/binary-search.ts';
 import { OUTAGE_GAP_MS } from '../model/thresholds.ts';
 import type { Span } from '../model/time-index.ts';
 
+/** How a count and its denominator relate to the whole. A `minimum` had too few sampled records for an estimate. */
+export interface Basis {
+  readonly count: 'total' | 'estimate' | 'sample';
+  readonly of?: 'estimate' | 'minimum' | 'sample' | undefined;
+}
+
 export interface Share {
   readonly count: number;
   readonly of: number;
+  /** Absent if both are totals. */
+  readonly basis?: Basis | undefined;
 }
 
 export interface Comparison extends Share {
@@ -47,8 +55,8 @@ export function compare(inside: Share, baseline: Share, before = Number.POSITIVE
 const MOSTLY_FAILED_SHARE = 0.25;
 
 /** Such a share is an outage even if it never changes, as in an export that began after the trouble. */
-export function isMostlyFailed({ count, of }: Share): boolean {
-  return count >= HITS_MIN && count >= MOSTLY_FAILED_SHARE * of;
+export function isMostlyFailed({ count, of, basis }: Share): boolean {
+  return basis?.of !== 'minimum' && count >= HITS_MIN && count >= MOSTLY_FAILED_SHARE * of;
 }
 
 function logLikelihood({ count, of }: Share): number {

@@ -14,14 +14,14 @@ import { mentionsFailure } from '../syntax/vocabulary.ts';
 import type { LineTemplate } from '../table/message-groups.ts';
 import type { RecordTable } from '../table/record-table.ts';
 import { UNDATED } from '../table/scan-rows.ts';
-import type { Incident } from '../table/timeline/incident.ts';
 import { spanOfLogs } from '../table/timeline/incident.ts';
 import { findVariants } from './error-variants.ts';
+import { WeightedCount } from './estimates.ts';
 import type { WholeRecord } from './records.ts';
 import { scanRecords } from './records.ts';
 import { reachesEnd } from './requests.ts';
 import type { SortedLines } from './sorted-lines.ts';
-import { courseOf, sortLines } from './sorted-lines.ts';
+import { courseOf, sampleOf, sortLines } from './sorted-lines.ts';
 
 /** `exception` and `failure` are records below a warning that have a stack trace, or words of failure. */
 export type ErrorLevel = 'error' | 'warn' | 'exception' | 'failure';
@@ -41,6 +41,8 @@ interface Identity {
 
 export interface ErrorGroup extends Identity, SortedLines, Span {
   readonly line: CitedLine;
+  /** Above `count` if that counts a sample. */
+  readonly total: number;
   /** Most records first. */
   readonly nodes: readonly number[];
   /** True if the service has sources that never log it. */
@@ -60,6 +62,8 @@ export interface RecordTotals {
   readonly records: number;
   readonly errors: number;
   readonly warnings: number;
+  /** Those of the three that are scaled from a sample. */
+  readonly estimates: readonly (typeof COUNTED)[number][];
   /** The services with a record. */
   readonly services: number;
   /** The records that name a route. */
@@ -69,11 +73,18 @@ export interface RecordTotals {
   readonly stateChanges: readonly LoggedChange[];
 }
 
+const COUNTED = ['records', 'errors', 'warnings'] as const;
+
 /** Further changes are those of a loop. */
 const STATE_CHANGES_MAX = 200_000;
 
 export function countRecords(table: RecordTable): RecordTotals {
   const totals = { records: 0, errors: 0, warnings: 0, routed: 0 };
+  const weighted = { records: new WeightedCount(), errors: new WeightedCount(), warnings: new WeightedCount() };
+  const count = (name: keyof typeof weighted, position: number): void => {
+    if (table.weightMax === 1) totals[name]++;
+    else weighted[name].add(table.weightAt(position));
+  };
   const stateChanges: LoggedChange[] = [];
   const members = table.services.map(() => new Set<number>());
   const identify = createIdentifier(table);
@@ -87,9 +98,9 @@ export function countRecords(table: RecordTable): RecordTotals {
         if (identity !== undefined) visit(identity, position, timeMs, node);
         if (isCounted) return;
         const severity = severityOf(template.levelName);
-        totals.records++;
+        count('records', position);
         if (record.hasRoute) totals.routed++;
-        if (severity > 0) totals[severity === 1 ? 'warnings' : 'errors']++;
+        if (severity > 0) count(severity === 1 ? 'warnings' : 'errors', position);
         members[service]?.add(node);
         const { change } = template;
         if (change !== undefined && stateChanges.length < STATE_CHANGES_MAX)
@@ -108,15 +119,40 @@ export function countRecords(table: RecordTable): RecordTotals {
   const starts = stateChanges.filter(({ kind, subject }) => kind.startsWith('start') && subject === '');
   const lastStartsMs = new Map(starts.map(({ service, line }) => [service, line.timeMs]));
   const membersOf = new Map(table.services.map((name, service) => [name, [...(members[service] ?? [])]]));
+  if (table.weightMax > 1) for (const name of COUNTED) totals[name] = weighted[name].value;
+  const isNew = createNoveltyTest(table);
   return {
     ...totals,
+    estimates: COUNTED.filter((name) => !weighted[name].isTotal(table)),
     services: members.filter(({ size }) => size > 0).length,
     groups: [...groups].map(([identity, lines]) => {
-      const group = groupOf(identity, lines, membersOf.get(identity.service) ?? [], table.incident);
+      const found = groupOf(identity, lines, membersOf.get(identity.service) ?? [], table);
+      const group = found.trend !== 'new' && isNew(found) ? { ...found, trend: 'new' as const } : found;
       // A later start may have ended the error.
       return (lastStartsMs.get(group.service) ?? 0) > group.untilMs ? { ...group, isOngoing: false } : group;
     }),
     stateChanges,
+  };
+}
+
+const EXPECTED_BEFORE_MIN = 10;
+
+/** An error that fills the selected period is still new if its service never logged it in a long time before. */
+function createNoveltyTest(table: RecordTable): (group: ErrorGroup) => boolean {
+  const { period } = table.incident;
+  if (period === undefined || period.isDaily === true) return () => false;
+  const earlier = table.services.map(() => new Set<LineTemplate>());
+  table.scan(({ service, template }) => void earlier[service]?.add(template), {
+    fromMs: Number.NEGATIVE_INFINITY,
+    untilMs: period.fromMs - EDGE_MS,
+  });
+  return ({ service, templates, count, fromMs, untilMs }) => {
+    const at = table.services.indexOf(service);
+    const beforeMs = period.fromMs - (table.spanOfService[at]?.fromMs ?? period.fromMs);
+    return (
+      count * beforeMs >= EXPECTED_BEFORE_MIN * (untilMs - fromMs) &&
+      templates.isDisjointFrom(earlier[at] as Set<LineTemplate>)
+    );
   };
 }
 
@@ -181,8 +217,9 @@ function groupOf(
   identity: Identity,
   lines: SortedLines & Pick<ErrorGroup, 'nodes'>,
   members: readonly number[],
-  { writers, period }: Incident,
+  table: RecordTable,
 ): ErrorGroup {
+  const { writers, period } = table.incident;
   const { count, nodes, lineAt } = lines;
   const [line, last] = [lineAt(0), lineAt(count - 1)];
   const span = { fromMs: line.timeMs, untilMs: last.timeMs };
@@ -193,12 +230,15 @@ function groupOf(
   const median = course.toSorted((a, b) => a - b)[SLICES / 2 - 1] ?? 0;
   // The first slice alone may hold only the startup.
   const isSteady = median > 0 && course[1] !== 0;
+  const weights = table.weightMax === 1 ? [count] : sampleOf(lines, count).map((each) => table.weightOf(each));
+  const total = Math.round(weights.reduce((sum, each) => sum + each));
   return {
     ...identity,
     ...lines,
     ...span,
     line,
-    isOnSomeNodes: nodes.length < members.length,
+    total,
+    isOnSomeNodes: total === count && nodes.length < members.length,
     trend: isSteady ? (Math.max(...course) >= SURGE_RATIO * median ? 'surge' : 'steady') : 'new',
     isOngoing:
       count >= ONGOING_RECORDS_MIN &&
@@ -217,7 +257,7 @@ const RANKS: Readonly<Record<ErrorLevel, number>> = { error: 0, exception: 1, wa
 export function byLevelAndCount(a: ErrorGroup, b: ErrorGroup): number {
   return (
     RANKS[a.level] - RANKS[b.level] ||
-    b.count - a.count ||
+    b.total - a.total ||
     Number(b.hasException) - Number(a.hasException) ||
     a.fromMs - b.fromMs ||
     b.text.length - a.text.length ||

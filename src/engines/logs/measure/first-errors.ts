@@ -28,6 +28,7 @@ const FAILURES_MAX = 200_000;
 export function findFirstErrors(table: RecordTable): FirstErrors {
   const traces = new Map<number, Failures>();
   let kept = 0;
+  let isSampled = false;
   if (table.hasTraces)
     table.scan(({ trace, message, template, timeMs, position, service, status, durationMs, isContinuation }) => {
       const isError = message !== undefined && message.level >= 2 && template.hasWords;
@@ -35,12 +36,14 @@ export function findFirstErrors(table: RecordTable): FirstErrors {
       if (trace === 0 || isContinuation || !(isError || isFailed) || ++kept > FAILURES_MAX) return;
       const own = traces.get(trace) ?? { errors: [], requests: [] };
       traces.set(trace, own);
+      isSampled ||= isError && table.weightAt(position) > 1;
       if (isError) own.errors.push({ timeMs, position, service, message });
       if (isFailed) own.requests.push({ service, durationMs });
     });
   const byTrace = new Map<number, TraceError>();
   const shares = new Map<Message, Share>();
-  for (const [trace, failures] of traces) {
+  // A sample of the errors may lack the first one of a trace.
+  for (const [trace, failures] of isSampled ? [] : traces) {
     if (failures.errors.length === 0) continue;
     const first = firstOf(failures);
     byTrace.set(trace, first);

@@ -27,11 +27,14 @@ export function measure(table: RecordTable): Measurements {
   // A request that fails or is slow also skips or delays its steps.
   const isExplained = ({ fromMs }: Change): boolean =>
     served.some((other) => other.isSignificant && other.fromMs - DETECTION_MS < fromMs && fromMs < other.untilMs);
+  // These rest on lines that are absent, which a partial log does not show.
+  const isWhole = table.incident.writers.every((_, node) => !table.isPartial(node));
   const all = [
     ...served,
-    ...findTraceChanges(table).filter((change) => !isExplained(change)),
-    ...findSourceChanges(table),
-    ...findSilences(table),
+    ...(isWhole ? findTraceChanges(table) : []).filter((change) => !isExplained(change)),
+    ...[...findSourceChanges(table), ...findSilences(table)].filter(
+      ({ version, line }) => version !== undefined || !table.isPartial(line.node),
+    ),
   ];
   return {
     ...countRecords(table),

@@ -2,13 +2,15 @@
 
 import { countWhile } from '../model/binary-search.ts';
 import type { CitedLine } from '../model/event.ts';
+import { isInPeriod } from '../model/period.ts';
 import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS } from '../model/thresholds.ts';
 import type { Span } from '../model/time-index.ts';
 import type { RecordTable, RecordView } from '../table/record-table.ts';
 import { UNDATED } from '../table/scan-rows.ts';
 import type { Change, FirstError, Separator } from './change.ts';
-import { compare, endsInRecovery, findWindows, quantile, type Window } from './compare.ts';
+import { compare, endsInRecovery, findWindows, quantile, type Share, type Window } from './compare.ts';
 import { DurationHistogram, SLOW } from './duration-histogram.ts';
+import { estimateShare, type WeightedRequest } from './estimates.ts';
 import type { FirstErrors, TraceError } from './first-errors.ts';
 import { versionAt } from './sources.ts';
 
@@ -20,6 +22,8 @@ export interface ServiceRequests {
   /** The sorted times of all requests, and of those that count for each trend. */
   readonly times: Float64Array;
   readonly hits: Readonly<Record<RequestTrend, Float64Array>>;
+  /** Scales the requests at the selected times. Present if the service's log is a sample. */
+  readonly estimate?: ((trend: RequestTrend, isSelected: (ms: number) => boolean) => Share) | undefined;
 }
 
 export interface Requests {
@@ -67,6 +71,7 @@ export function collectRequests(table: RecordTable): Requests {
   const all = counts.map((count) => ({
     times: new Float64Array(count),
     filled: 0,
+    weighted: [] as WeightedRequest[],
     hits: { failed: [], rejected: [], slow: [] } as Record<RequestTrend, number[]>,
   }));
   if (table.hasRequests)
@@ -76,9 +81,11 @@ export function collectRequests(table: RecordTable): Requests {
       own.times[own.filled++] = record.timeMs;
       const trend = trendOf(record);
       if (trend !== undefined) own.hits[trend].push(record.timeMs);
+      if (table.weightMax > 1)
+        own.weighted.push({ timeMs: record.timeMs, weight: table.weightAt(record.position), trend });
     });
   const sorted = (times: readonly number[]): Float64Array => Float64Array.from(times).sort();
-  const services = all.flatMap(({ times, hits: { failed, rejected, slow } }, service) =>
+  const services = all.flatMap(({ times, weighted, hits: { failed, rejected, slow } }, service): ServiceRequests[] =>
     times.length === 0
       ? []
       : [
@@ -86,6 +93,15 @@ export function collectRequests(table: RecordTable): Requests {
             service,
             times: times.sort(),
             hits: { failed: sorted(failed), rejected: sorted(rejected), slow: sorted(slow) },
+            estimate:
+              weighted.length === 0
+                ? undefined
+                : (trend, isSelected) =>
+                    estimateShare(
+                      weighted.filter(({ timeMs }) => isSelected(timeMs)),
+                      trend,
+                      table.weightMax,
+                    ),
           },
         ],
   );
@@ -109,10 +125,11 @@ export function findRequestChanges(
   const changes = requests.services
     .flatMap((own) =>
       TRENDS.flatMap((trend) =>
-        windowsOf(own, trend).map((window, rank) => ({
+        windowsOf(own, trend).map((window, rank, windows) => ({
           service: own.service,
           trend,
           window,
+          windows,
           isFirstFailure: trend === 'failed' && rank === 0,
         })),
       ),
@@ -180,6 +197,8 @@ interface Found {
   readonly service: number;
   readonly trend: RequestTrend;
   readonly window: Window;
+  /** All periods of this service and trend, which the baseline leaves out. */
+  readonly windows: readonly Window[];
 }
 
 /** More requests of a period add nothing to its description. */
@@ -220,7 +239,7 @@ function requestsAround(
 }
 
 function describe(
-  { service, trend, window }: Found,
+  { service, trend, window, windows }: Found,
   table: RecordTable,
   { trendOf, services, slowdownOf }: Requests,
   firstErrors: FirstErrors,
@@ -252,6 +271,10 @@ function describe(
   const own = services.find((each) => each.service === service) as ServiceRequests;
   return {
     ...comparison,
+    ...(own.estimate && {
+      ...own.estimate(trend, (ms) => isInPeriod(window, ms)),
+      baseline: own.estimate(trend, (ms) => !windows.some((each) => isInPeriod(each, ms))),
+    }),
     trend,
     service: table.services[service] as string,
     nodes: mostFrequentFirst(counted, ({ node }) => node).map(([node]) => node),

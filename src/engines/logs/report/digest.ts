@@ -209,12 +209,12 @@ const PRIORITY = {
 } as const;
 
 /** An error gains less than `secondTurn` for its count, for being new and for an exception. */
-function priorityOfError({ level, count, trend, hasException, templates }: ErrorGroup): number {
+function priorityOfError({ level, total, trend, hasException, templates }: ErrorGroup): number {
   // A known product may log a refused request at any level.
   const isRefusal = trend === 'new' && [...templates].some(({ message }) => message?.types.has('request_failed'));
   return (
     PRIORITY[isRefusal ? 'error' : level] +
-    Math.min(1.5, Math.log10(count) / 2) +
+    Math.min(1.5, Math.log10(total) / 2) +
     (trend === 'steady' ? 0 : 1.2) +
     (hasException ? 0.5 : 0)
   );

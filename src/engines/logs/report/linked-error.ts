@@ -34,9 +34,10 @@ export function linkError(failures: RequestTotal, groups: readonly ErrorGroup[])
   );
   if (traced.length > 0) return { group: traced.reduce((a, b) => (b.count > a.count ? b : a)), of: failures.count };
   return linkByTime(
-    failures,
+    failures.hits,
     failures.service,
     groups.filter(({ level }) => level !== 'failure'),
+    failures.count / failures.hits.count,
   );
 }
 
@@ -71,6 +72,7 @@ function linkByTime(
   failures: Omit<SortedLines, 'lineAt'>,
   service: string,
   groups: readonly ErrorGroup[],
+  weight = 1,
 ): LinkedError | undefined {
   const isOwn = (group: ErrorGroup): number => Number(group.service === service);
   const [best] = groups
@@ -78,7 +80,7 @@ function linkByTime(
     .map((group) => ({ group, near: countNear(failures, group), of: failures.count }))
     .filter(({ near, of }) => near >= LINKED_SHARE_MIN * of)
     // The error of another service may only coincide, unless it is about as frequent as the failures.
-    .filter(({ group, near }) => isOwn(group) || Math.abs(Math.log2(group.count / near)) <= 2)
+    .filter(({ group, near }) => isOwn(group) || Math.abs(Math.log2(group.total / (near * weight))) <= 2)
     .sort(
       (a, b) =>
         Number(a.group.level === 'failure') - Number(b.group.level === 'failure') ||

@@ -9,7 +9,9 @@ import { isInPeriod } from '../model/period.ts';
 import type { Span } from '../model/time-index.ts';
 
 /** The share covers the whole input, and the span reaches from the first counted request to the last. */
-export interface RequestTotal extends Share, Span, Omit<SortedLines, 'lineAt'> {
+export interface RequestTotal extends Share, Span {
+  /** The counted requests that the input has. */
+  readonly hits: Omit<SortedLines, 'lineAt'>;
   readonly trend: RequestTrend;
   readonly service: string;
   /** The periods with a significantly higher share, oldest first. */
@@ -25,9 +27,11 @@ export function requestTotals({ changes, requests, table }: Measurements): reado
   const { period } = table.incident;
   const inPeriod = (times: Float64Array): Float64Array =>
     period ? times.filter((ms) => isInPeriod(period, ms)) : times;
-  const timesOf = ({ service, trend }: Change): [hits: Float64Array, all: Float64Array] => {
+  const measure = ({ service, trend }: Change): [hits: Float64Array, share: Share] => {
     const own = requests.services.find((each) => table.services[each.service] === service) as ServiceRequests;
-    return [inPeriod(own.hits[trend as RequestTrend]), inPeriod(own.times)];
+    const hits = inPeriod(own.hits[trend as RequestTrend]);
+    const estimate = own.estimate?.(trend as RequestTrend, (ms) => period === undefined || isInPeriod(period, ms));
+    return [hits, estimate ?? { count: hits.length, of: inPeriod(own.times).length }];
   };
   const ofRequests = changes.filter(({ samples }) => samples !== undefined);
   const all = ofRequests.flatMap((change) => [change, ...(change.others ?? [])]);
@@ -35,18 +39,15 @@ export function requestTotals({ changes, requests, table }: Measurements): reado
     .flatMap((own): RequestTotal[] => {
       const worst = own.reduce((best, each) => (each.score > best.score ? each : best));
       const { service, trend } = worst;
-      const [hits, times] = timesOf(worst);
+      const [hits, share] = measure(worst);
       if (hits.length === 0) return [];
-      const others = (worst.others ?? []).map((other) => {
-        const [count = 0, of = 0] = timesOf(other).map(({ length }) => length);
-        return { service: other.service, count, of };
-      });
+      const others = (worst.others ?? []).map((other) => ({ service: other.service, ...measure(other)[1] }));
       const periods = all.filter((each) => each.isSignificant && each.service === service && each.trend === trend);
       const span = { fromMs: hits[0] as number, untilMs: hits.at(-1) as number };
-      const total = { count: hits.length, of: times.length, timeAt: (at: number) => hits[at] as number };
       return [
         {
-          ...total,
+          ...share,
+          hits: { count: hits.length, timeAt: (at) => hits[at] as number },
           ...span,
           trend: trend as RequestTrend,
           service,

@@ -113,6 +113,14 @@ const NUMBER_MAX = 60;
 /** The priorities of syslog and journald. */
 const PRIORITIES: readonly LevelName[] = ['fatal', 'fatal', 'fatal', 'error', 'warn', 'info', 'info', 'debug'];
 
+/** The words and pino's numbers that a level field has for these levels. */
+export function levelValuesOf(...names: readonly LevelName[]): string[] {
+  return names.flatMap((name) => [
+    ...`${WORDS[name]} ${FIELD_WORDS[name]}`.split(' ').filter((word) => /^\w+$/.test(word)),
+    String(NUMBERS.level?.[ASCENDING.indexOf(name)]),
+  ]);
+}
+
 /** `fieldName` selects the scale of a number. */
 export function levelOfValue(value: unknown, fieldName = 'level'): LevelName | undefined {
   if (typeof value !== 'string' && typeof value !== 'number') return undefined;

@@ -1,5 +1,7 @@
 /** The records of all logs of an incident, as the line index has them, with their messages and services. */
 
+import { isPartialFile, weightOfFile } from '../../../kernel/telemetry.ts';
+import { fileLocationOf } from '../input/log-parts.ts';
 import { lastAtMost } from '../model/binary-search.ts';
 import type { CitedLine } from '../model/event.ts';
 import { isInPeriod, type Period } from '../model/period.ts';
@@ -29,6 +31,7 @@ import {
   UNDATED,
 } from './scan-rows.ts';
 import { servicesOf } from './service.ts';
+import type { SourceLog } from './source-log.ts';
 import type { Incident } from './timeline/incident.ts';
 import { UNDATED_MS } from './timeline/log-times.ts';
 
@@ -74,11 +77,16 @@ export class RecordTable {
   readonly spanOfService: readonly Span[];
   readonly incident: Incident;
   readonly lines: number;
+  /** The largest number of records for which one stands; 1 unless a file is a sample. */
+  readonly weightMax: number;
+  private readonly weights: ReadonlyMap<string, number>;
   private readonly logs: readonly IndexedLog[];
   private readonly echoes: ReadonlySet<number> = new Set();
 
   constructor(incident: Incident) {
     this.incident = incident;
+    this.weights = new Map(incident.logs.flatMap(({ parts }) => parts.map(({ name }) => [name, weightOfFile(name)])));
+    this.weightMax = this.weights.values().reduce((most, each) => Math.max(most, each), 1);
     const numbers = new Map<string, number>();
     const numberOf = (name: string): number => {
       if (!numbers.has(name)) numbers.set(name, this.services.push(name) - 1);
@@ -153,6 +161,20 @@ export class RecordTable {
       line.timeMs = timeMs === UNDATED ? UNDATED_MS : timeMs;
     });
     return line;
+  }
+
+  weightOf({ source, line }: Pick<CitedLine, 'source' | 'line'>): number {
+    return this.weights.get(fileLocationOf(this.incident.logs[source] as SourceLog, line).source) ?? 1;
+  }
+
+  weightAt(position: number): number {
+    return this.weightMax === 1 ? 1 : this.weightOf(this.lineAt(position));
+  }
+
+  /** Whether the log of this node is a sample or was cut, so that a missing line means nothing. */
+  isPartial(node: number): boolean {
+    const { writers, logs } = this.incident;
+    return (writers[node]?.sources ?? []).some((source) => logs[source]?.parts.some(({ name }) => isPartialFile(name)));
   }
 
   hasTrace({ source, line }: CitedLine): boolean {

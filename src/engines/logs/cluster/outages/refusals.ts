@@ -88,8 +88,8 @@ function runOfRequests(requests: Change): Run {
 }
 
 /** Most requests may also fail throughout, which is no change. One client that is rejected is no outage. */
-function isOutage({ trend, isSignificant, count, of, fromMs, untilMs }: Change): boolean {
-  const isMajority = 2 * count > of && count >= FAILURES_MIN;
+function isOutage({ trend, isSignificant, count, of, basis, fromMs, untilMs }: Change): boolean {
+  const isMajority = basis?.of !== 'minimum' && 2 * count > of && count >= FAILURES_MIN;
   return trend === 'failed' && untilMs - fromMs >= EDGE_MS && (isSignificant || isMajority);
 }
 

@@ -1,5 +1,6 @@
 /** Finds the impact and the origin in spans, metrics and states. Their scores are not comparable, so spans come first. */
 
+import { isPartialFile } from '../../../../kernel/telemetry.ts';
 import { overlapsPeriod, type Period } from '../../model/period.ts';
 import { areNear } from '../../model/time-index.ts';
 import { factsOf } from '../../syntax/conventions.ts';
@@ -12,11 +13,13 @@ import { findOrigin } from './origin.ts';
 import { isLatency, rankServices, SCORES, significantScoreOf } from './rank-services.ts';
 import { findSeriesChanges, type SeriesChange } from './series-changes.ts';
 import type { SharedChange, SignalMeasurements } from './signal-measurements.ts';
+import type { SpanChange } from './span-change.ts';
 import { findSpanChanges } from './span-changes.ts';
 
 export function measureSignals(signals: Signals, period: Period | undefined): SignalMeasurements {
   const { spans, series, cluster } = signals;
-  const spanChanges = findSpanChanges(spans, period);
+  const found = findSpanChanges(spans, period);
+  const spanChanges = signals.files.some(({ name }) => isPartialFile(name)) ? asSampled(found) : found;
   const changes = findSeriesChanges(series, period);
   const services = rankServices(changes, series.length);
   const observations = [...cluster.observations, ...observeMetrics(series, signals)];
@@ -52,4 +55,11 @@ export function measureSignals(signals: Signals, period: Period | undefined): Si
   const largest = largestOf(changes, significantScoreOf(series.length));
   const measured = { signals, period, spanChanges, services, states, slowdown, largest, ...requests };
   return { ...measured, ...findOrigin(measured) };
+}
+
+/** The gaps of a sample are no silence. */
+function asSampled(changes: readonly SpanChange[]): readonly SpanChange[] {
+  return changes.flatMap((change) =>
+    change.trend === 'silent' ? [] : [{ ...change, basis: { count: 'sample', of: 'sample' } }],
+  );
 }

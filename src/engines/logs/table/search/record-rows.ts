@@ -1,6 +1,7 @@
 /** Reads the records of the selected period, as rows of the tables in `table-schema.ts`. */
 
 import { formatTimestamp } from '../../../../kernel/calendar.ts';
+import { weightOfFile } from '../../../../kernel/telemetry.ts';
 import { peerOf } from '../../decode/peer.ts';
 import type { LogRecord } from '../../decode/record.ts';
 import { rereadRecord } from '../../decode/reread.ts';
@@ -77,6 +78,7 @@ export function* recordRows(logs: IndexedLogs, period: Period | undefined): Gene
   const suffixOf = shortestSuffixes(logs.logs.flatMap(({ parts }) => parts));
   for (const log of logs.logs) {
     const files = new Map(log.parts.map(({ name }) => [name, suffixOf(name)]));
+    const weights = new Map(log.parts.map(({ name }) => [name, weightOfFile(name)]));
     const end = log.firstRow + log.rows;
     const size = batchSizeOf(log.rows, log.characters);
     for (let from = log.firstRow; from < end; from += size) {
@@ -106,6 +108,7 @@ export function* recordRows(logs: IndexedLogs, period: Period | undefined): Gene
           service: services[node] as string,
           file,
           line,
+          weight: weights.get(source) as number,
         });
       }
     }
@@ -120,6 +123,7 @@ interface Origin {
   readonly service: string;
   readonly file: string;
   readonly line: number;
+  readonly weight: number;
 }
 
 function rowOf(record: LogRecord, origin: Origin): Row {
@@ -140,6 +144,7 @@ function rowOf(record: LogRecord, origin: Origin): Row {
     record.fields.size === 0 ? '{}' : JSON.stringify(nest(record.fields)),
     origin.file,
     origin.line,
+    origin.weight,
   ];
 }
 

@@ -1,0 +1,89 @@
+/** Decides which period a call with a scope means, and whether a kept fetch has it. */
+import { DAY_MS } from '../../src/engines/logs/model/period.ts';
+import { formatTimestamp } from '../../src/kernel/calendar.ts';
+import { fail } from '../../src/kernel/failure.ts';
+import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
+import type { FetchManifest, FetchPeriod } from '../../src/kernel/telemetry.ts';
+import { arg, text } from '../../src/kernel/text.ts';
+import { isTimeOfDay, parseTime } from './period.ts';
+import type { LogRequest } from './schema.ts';
+
+const MINUTE_MS = 60_000;
+const DEFAULT_MS = 30 * MINUTE_MS;
+const PERIOD_DAYS_MAX = 7;
+const BASELINE = { ratio: 3, minMs: 5 * MINUTE_MS, maxMs: 30 * MINUTE_MS, shareOfLong: 0.25 };
+/** A collector may deliver a record this late. */
+const DELAY_MS = 5 * MINUTE_MS;
+
+type Asked = Pick<LogRequest, 'since' | 'until'>;
+
+export function fetchPeriodOf({ since, until }: Asked, nowMs: number): FetchPeriod {
+  const givenMs = since === undefined ? undefined : momentOf(since, 'since', nowMs);
+  const endMs = until === undefined ? nowMs : momentOf(until, 'until', nowMs, givenMs);
+  const untilMs = 1000 * Math.ceil(Math.min(endMs, nowMs) / 1000);
+  const sinceMs = 1000 * Math.floor((givenMs ?? untilMs - DEFAULT_MS) / 1000);
+  const lengthMs = untilMs - sinceMs;
+  if (lengthMs <= 0)
+    failOnTime(since, 'since', sinceMs > nowMs ? 'since is in the future' : 'since is not earlier than until', nowMs);
+  if (lengthMs > PERIOD_DAYS_MAX * DAY_MS)
+    failOnTime(since, 'since', `the period is longer than ${PERIOD_DAYS_MAX} days`, nowMs);
+  const { ratio, minMs, maxMs, shareOfLong } = BASELINE;
+  const baselineMs = Math.max(
+    minMs,
+    Math.min(ratio * lengthMs, maxMs),
+    1000 * Math.round((shareOfLong * lengthMs) / 1000),
+  );
+  return { fromMs: sinceMs - baselineMs, sinceMs, untilMs };
+}
+
+/** A time of day is the first one after `afterMs`, or else the latest one. */
+function momentOf(time: string, path: string, nowMs: number, afterMs?: number): number {
+  if (/^now$/i.test(time)) return nowMs;
+  const agoMs = parseDurationMs(time.replace(/^(?:(?:now)? ?- ?|last )| ago$/gi, ''));
+  if (agoMs !== undefined) return nowMs - agoMs;
+  const fromMs = afterMs ?? nowMs - DAY_MS;
+  const ms = parseTime(time, { fromMs, untilMs: fromMs + DAY_MS }) ?? failOnTime(time, path, 'invalid time', nowMs);
+  // Only a short period crosses midnight. Otherwise the two times are swapped.
+  if (isTimeOfDay(time) && afterMs !== undefined && ms > nowMs && ms - afterMs > DAY_MS / 2) return ms - DAY_MS;
+  // A local time east of Greenwich is still to come in UTC, and would select most of a day.
+  if (isTimeOfDay(time) && afterMs === undefined && nowMs - ms > DAY_MS / 2 && ms < nowMs - (nowMs % DAY_MS))
+    failOnTime(time, path, 'that time is still to come today in UTC, so it needs a date or an offset', nowMs);
+  return ms;
+}
+
+function failOnTime(time: string | undefined, path: string, message: string, nowMs: number): never {
+  const example = `${formatTimestamp(nowMs - DEFAULT_MS).slice(0, 16)}Z`;
+  return fail('input/invalid', {
+    message,
+    path,
+    received: JSON.stringify(time),
+    expected: `a duration before now, or a time in UTC or with an offset. It is now ${formatTimestamp(nowMs).slice(0, 19)}Z`,
+    nextStep: text`For example: ${arg(path, '30m')} or ${arg(path, example)}`,
+  });
+}
+
+export function isAskedAlike({ asked }: FetchManifest, { since, until }: Asked): boolean {
+  return asked.since === since && asked.until === until;
+}
+
+/** A query continues a report, so it must see the same lines. A report needs new data, unless nothing can have changed. */
+export function findKept(
+  kept: readonly FetchManifest[],
+  request: LogRequest,
+  nowMs: number,
+): FetchManifest | undefined {
+  const { since, until, query } = request;
+  const alike = since === undefined && until === undefined ? kept[0] : kept.find((each) => isAskedAlike(each, request));
+  if (query !== undefined && alike !== undefined) return alike;
+  const { sinceMs, untilMs } = fetchPeriodOf(request, nowMs);
+  return kept.find(({ period, fetchedMs, stores }) =>
+    query === undefined
+      ? period.sinceMs === sinceMs &&
+        period.untilMs === untilMs &&
+        fetchedMs > untilMs + DELAY_MS &&
+        stores.every(({ gaps }) => gaps.length === 0)
+      : (since === undefined || sinceMs >= period.fromMs) &&
+        (since === undefined ? untilMs : sinceMs) < period.untilMs + Number(since === undefined) &&
+        (until === undefined || (untilMs > period.fromMs && untilMs <= period.untilMs + MINUTE_MS)),
+  );
+}
