@@ -1,5 +1,5 @@
 /** The manifest of the MCP bundle (`.mcpb`) for Claude Desktop. Format version 0.3 has the widest host support. */
-import { READ_SETTING, RUN_SETTING } from '../../src/app/setup/extension-settings.ts';
+import { READ_SETTING, RUN_SETTING, SOURCES_SETTING } from '../../src/app/setup/extension-settings.ts';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
 
 interface PackageMetadata {
@@ -18,6 +18,7 @@ const SERVER = ['${__dirname}/server/quorate.mjs', 'serve', '--answers', 'brief'
 const ENVIRONMENT = {
   QUORATE_EXTENSION: 'claude-desktop',
   QUORATE_RUN_FOLDER: '${user_config.run_folder}',
+  QUORATE_SOURCES: '${user_config.sources}',
   QUORATE_LINUX: '${user_config.linux}',
   QUORATE_LINUX_MOUNT: '${user_config.linux_mount}',
 };
@@ -52,6 +53,14 @@ export function mcpbManifest(metadata: PackageMetadata, registry: ToolRegistry):
         title: RUN_SETTING,
         description:
           'Quorate can run the programs in this folder with your permissions, to test them under faults. If none is set, it runs no programs.',
+        required: false,
+        default: '',
+      },
+      sources: {
+        type: 'file',
+        title: SOURCES_SETTING,
+        description:
+          'Quorate may read incidents from the stores in this YAML file. If none is set, it makes no request.',
         required: false,
         default: '',
       },

@@ -2,10 +2,11 @@
  * Tools for the agent loop: either registry tools, called through the same executor as other commands, or baseline
  * tools that an evaluation compares against.
  */
+
 import { fail, type Result } from '../../kernel/failure.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
-import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
+import { listedInputOf } from '../../runtime/registry/tool-groups.ts';
 import { rejectUnservedTool, type ToolListing } from '../../runtime/registry/tool-registry.ts';
 import { runningOf } from '../../runtime/threads/running-result.ts';
 import type { CallOptions, ToolExecutor } from '../../runtime/threads/tool-executor.ts';
@@ -21,7 +22,7 @@ export function registryTools({ tools }: ToolListing, executor: ToolExecutor): A
   return tools.map((tool) => ({
     name: tool.name,
     description: describeTool(tool),
-    inputSchema: inputOutlineOf(tool),
+    inputSchema: listedInputOf(tool),
     call: (input, options) => callUntilFinished(() => executor.call(tool.name, input, options)),
   }));
 }

@@ -2,11 +2,13 @@
  * Creates the executor of a command, which has the user's own access to files and programs. The code for threads and
  * programs is loaded by the first call that needs it.
  */
+
 import { performance } from 'node:perf_hooks';
 import type { ProgramScope } from '../../runtime/files/find-program.ts';
 import { createTextFiles } from '../../runtime/files/text-files.ts';
 import type { OwnedWarmStore } from '../../runtime/programs/warm-store.ts';
 import type { ResultForm } from '../../runtime/registry/call-tool.ts';
+import { createSources, type SourcesOptions } from '../../runtime/sources/telemetry-sources.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
 import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import { createThreadedParts } from '../../runtime/threads/parts.ts';
@@ -27,15 +29,17 @@ interface CommandExecutorOptions {
   readonly warm: OwnedWarmStore | undefined;
   readonly timeLimitMs: number | undefined;
   readonly form: ResultForm | undefined;
+  readonly sources: SourcesOptions;
 }
 
 export function createCommandExecutor(options: CommandExecutorOptions): ToolExecutor {
-  const { script, runDirectory, runs, scope, workingRoots, namedRoots, warm, timeLimitMs, form } = options;
+  const { script, runDirectory, runs, scope, workingRoots, namedRoots, warm, timeLimitMs, form, sources } = options;
   const fileRoots = [...workingRoots, ...namedRoots];
   const threads = { script, fileRoots, workingDirectory: scope.directory };
   const services = {
     registry: { find: findTool },
     runs,
+    sources: createSources(sources),
     checkpoints: createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now }),
     files: createTextFiles(fileRoots, scope.directory),
     nowMs: () => performance.now(),

@@ -44,19 +44,31 @@ export function createProcessContext(program: string): CliContext {
     stateDirectory: state,
     runs,
     interruption: createInterruptSignal,
-    createExecutor: (namedRoots = [], timeLimitMs, form) =>
+    createExecutor: (namedRoots = [], timeLimitMs, form, { file = process.env.QUORATE_SOURCES, saveFolder } = {}) =>
       lazyExecutor(async () => {
         const { createCommandExecutor } = await import('./command-executor.ts');
-        return createCommandExecutor({ ...start, runs, scope, workingRoots, namedRoots, warm, timeLimitMs, form });
+        const sources = { file, stateDirectory: state, saveFolder };
+        return createCommandExecutor({
+          ...start,
+          runs,
+          scope,
+          workingRoots,
+          namedRoots,
+          warm,
+          timeLimitMs,
+          form,
+          sources,
+        });
       }),
     keepWarm: async () => (warm = (await import('../../runtime/programs/warm-store.ts')).createWarmStore(scope)),
-    createPooledExecutor: (fileRoots = [], programsFolder) =>
+    createPooledExecutor: (fileRoots = [], programsFolder, sourcesFile) =>
       lazyExecutor(async () => {
         const { ForwardingExecutor } = await import('../linux/forwarding-executor.ts');
         return new ForwardingExecutor(listedTools, process.env, {
           workerScript: program,
           stateDirectory: state,
           programsFolder,
+          sourcesFile,
           warmTools: ['test_service'],
           fileRoots: [...workingRoots, ...fileRoots],
         });

@@ -9,7 +9,8 @@ import { FailureError, fail } from '../../kernel/failure.ts';
 import { rootsOfDirectory } from '../../runtime/files/text-files.ts';
 import { homeDirectory } from '../../runtime/files/user-account.ts';
 import { removeSecrets } from '../../runtime/processes/program-environment.ts';
-import { withoutPrograms } from '../../runtime/registry/tool-groups.ts';
+import { withoutPrograms, withSources } from '../../runtime/registry/tool-groups.ts';
+import { prepareSources } from '../../runtime/sources/telemetry-sources.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
 import { withDefaultFormat } from '../../runtime/threads/response-format.ts';
@@ -39,6 +40,7 @@ export async function serveInProcess(
     fileRoots,
     missingFolders,
     programsFolder: runFlag,
+    sourcesFile: sourcesFlag,
     stores,
     answers,
     limits = [],
@@ -52,6 +54,14 @@ export async function serveInProcess(
     http === undefined ? extensionSettings(process.env, process.cwd(), homeDirectory(), missingFolders) : undefined;
   const overrides = parseServerLimits([...(settings?.limits ?? []), ...limits], http !== undefined);
   const programsFolder = runFlag ?? settings?.runFolder;
+  // A variable in the operator's shell must not open the stores to remote callers.
+  const inherited = settings === undefined && http === undefined ? process.env.QUORATE_SOURCES || undefined : undefined;
+  const sourcesFile = sourcesFlag ?? settings?.sourcesFile ?? inherited;
+  // A host hides why an extension did not start, so there a call reports an invalid file.
+  if (sourcesFile !== undefined)
+    await prepareSources(sourcesFile, state).catch((error: unknown) => {
+      if (settings === undefined) throw error;
+    });
   // HTTP callers may be remote, so the working directory is not exposed to them by default.
   const roots = fileRoots ?? (http === undefined ? rootsOfDirectory(process.cwd()) : []);
   const executor = new ForwardingExecutor(listedTools, process.env, {
@@ -60,14 +70,16 @@ export async function serveInProcess(
     stateDirectory: state,
     fileRoots: [...roots, ...(settings?.readFolders ?? [])],
     programsFolder,
+    sourcesFile,
     stores,
     warmTools: ['test_service'],
     longTools: listedTools.tools.filter(({ isLongRunning }) => isLongRunning === true).map(({ name }) => name),
   });
   const runs = createFileRunStore({ directory: runDirectory(state), nowMs: Date.now });
   const listsTests = programsFolder !== undefined || settings?.alwaysListsTests === true;
+  const listed = sourcesFile === undefined ? listedTools : withSources(listedTools);
   const base: BaseDependencies = {
-    registry: listsTests ? listedTools : withoutPrograms(listedTools, settings?.advice['program/not_allowed']),
+    registry: listsTests ? listed : withoutPrograms(listed, settings?.advice['program/not_allowed']),
     executor: withDefaultFormat(answers ?? 'concise', withSettingsAdvice(settings, executor)),
     runs: { ...runs, describe: (id) => runs.describe(id).catch((error) => executor.describeRemoteRun(id, error)) },
     version: packageJson.version,

@@ -1,8 +1,10 @@
 /** The dependencies that commands receive. */
+
 import type { Command } from 'commander';
 import type { ResultForm } from '../../runtime/registry/call-tool.ts';
 import type { RunReader, RunWriter } from '../../runtime/registry/define-tool.ts';
 import type { FindTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
+import type { SourcesOptions } from '../../runtime/sources/telemetry-sources.ts';
 import type { JobRunner } from '../../runtime/sweeps/job-runner.ts';
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import type { WorkerStart } from '../../runtime/threads/worker-data.ts';
@@ -22,13 +24,22 @@ export interface CliContext {
   /**
    * Creates an executor that runs tools on this thread, or in a worker if the call has an `interruption`. Calls may
    * read files in the working directory and in the user-specified `fileRoots`. `timeLimitMs` may exceed a host's
-   * timeout.
+   * timeout. The file of the `sources` defaults to `QUORATE_SOURCES`.
    */
-  readonly createExecutor: (fileRoots?: readonly string[], timeLimitMs?: number, form?: ResultForm) => ToolExecutor;
+  readonly createExecutor: (
+    fileRoots?: readonly string[],
+    timeLimitMs?: number,
+    form?: ResultForm,
+    sources?: Partial<Pick<SourcesOptions, 'file' | 'saveFolder'>>,
+  ) => ToolExecutor;
   /** Lets the calls of later executors leave processes running for each other, until `clear`. */
   readonly keepWarm: () => Promise<{ clear(): Promise<void> }>;
   /** Creates an executor that runs tools in a worker pool, as the server does. */
-  readonly createPooledExecutor: (fileRoots?: readonly string[], programsFolder?: string) => ToolExecutor;
+  readonly createPooledExecutor: (
+    fileRoots?: readonly string[],
+    programsFolder?: string,
+    sourcesFile?: string,
+  ) => ToolExecutor;
   /**
    * Creates a runner for sweep jobs, one per thread. `access` limits the files that jobs may read and the programs that
    * they may start.

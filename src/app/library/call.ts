@@ -2,6 +2,7 @@
  * Runs a tool on the calling thread, with the caller's own access to files and programs. Everything that a call starts
  * ends with it, so the process can exit.
  */
+
 import { resolve } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { defined } from '../../kernel/defined.ts';
@@ -12,6 +13,7 @@ import { createUnrestrictedFiles } from '../../runtime/files/text-files.ts';
 import { createPrograms } from '../../runtime/programs/programs.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { type AnyTool, createRegistry } from '../../runtime/registry/tool-registry.ts';
+import { createSources } from '../../runtime/sources/telemetry-sources.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
 import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
@@ -81,6 +83,7 @@ function createExecutor(tool: AnyTool, cwd: string): ToolExecutor {
     runs: createFileRunStore(store),
     checkpoints: createFileCheckpointStore(store),
     files: createUnrestrictedFiles(cwd),
+    sources: createSources({ file: process.env.QUORATE_SOURCES, stateDirectory: stateDirectory(process.env) }),
     threads: { script: threadScript(), fileRoots: 'all', workingDirectory: cwd },
     programs: createPrograms({ directory: cwd, isConfined: false, path: process.env.PATH ?? '', simulator }),
     nowMs: () => performance.now(),

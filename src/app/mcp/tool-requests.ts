@@ -4,6 +4,7 @@
  * A result is returned as structured content, and repeated as text for hosts that ignore structured content. A failure
  * is returned as text with `isError`, which hosts display. Only an unknown tool is a protocol error.
  */
+
 import { createHash } from 'node:crypto';
 import { performance } from 'node:perf_hooks';
 import {
@@ -18,7 +19,7 @@ import {
 import { attempt, renderFailure } from '../../kernel/failure.ts';
 import { renderOutcome } from '../../runtime/registry/call-tool.ts';
 import { describeTool } from '../../runtime/registry/define-tool.ts';
-import { inputOutlineOf } from '../../runtime/registry/json-schema.ts';
+import { listedInputOf } from '../../runtime/registry/tool-groups.ts';
 import type { ListedTool, ToolListing } from '../../runtime/registry/tool-registry.ts';
 import type { CallOptions } from '../../runtime/threads/tool-executor.ts';
 import { requestClientRoots } from './client-roots.ts';
@@ -46,7 +47,7 @@ export function describeTools(registry: ToolListing): Tool[] {
     name: tool.name,
     title: tool.title,
     description: describeTool(tool),
-    inputSchema: { ...inputOutlineOf(tool) } as Tool['inputSchema'],
+    inputSchema: { ...listedInputOf(tool) } as Tool['inputSchema'],
     // The list has a token budget, so the schema of each format is in the resource `quorate://schemas/{tool}`.
     outputSchema: { type: 'object' },
     annotations: { ...tool.annotations },

@@ -11,6 +11,7 @@ export interface ExtensionSettings {
   /** Folders that calls may read, in addition to the server's default. */
   readonly readFolders: readonly string[];
   readonly runFolder: string | undefined;
+  readonly sourcesFile: string | undefined;
   /** Assignments in the format of `--limit`. */
   readonly limits: readonly string[];
   /** Whether the test tools are listed without a folder, so that their refusal can name the setting. */
@@ -24,6 +25,7 @@ export interface ExtensionSettings {
 /** The titles that the hosts show for the settings. */
 export const READ_SETTING = 'Folders with logs and histories';
 export const RUN_SETTING = 'Folder with programs to test';
+export const SOURCES_SETTING = 'File with telemetry stores';
 
 const EXTENSIONS = new Map([
   ['claude-code', { location: 'with /plugin configure quorate@quorate, then restart Claude Code', hasShell: true }],
@@ -55,12 +57,14 @@ export function extensionSettings(
   const read = [...readList, ...flagFolders.map(settingValue)].filter((path) => path !== '').map(absolute);
   const run = [settingValue(environment.QUORATE_RUN_FOLDER)].filter((path) => path !== '').map(absolute);
   const [readWarnings, runWarnings] = [missingFolders(read, READ_SETTING), missingFolders(run, RUN_SETTING)];
+  const sources = settingValue(environment.QUORATE_SOURCES);
   const callSeconds = settingValue(environment.QUORATE_CALL_SECONDS);
   const inShell = (command: string): string[] =>
     hasShell ? [`Or run ${command} in the shell, which needs no setting.`] : [];
   return {
     readFolders: read.filter(isDirectory),
     runFolder: run.find(isDirectory),
+    sourcesFile: sources === '' ? undefined : absolute(sources),
     limits: callSeconds === '' ? [] : [`call_seconds=${Math.round(Number(callSeconds))}`],
     alwaysListsTests: hasShell,
     warnings: [...readWarnings, ...runWarnings],
@@ -70,6 +74,7 @@ export function extensionSettings(
         `Send the text instead, or ask the user to add the folder to the setting "${READ_SETTING}" ${location}.`,
         ...inShell('quorate logs, quorate check or quorate spec'),
       ].join(' '),
+      'source/not_configured': `Pass exported files, or ask the user to choose the setting "${SOURCES_SETTING}" ${location}.`,
       'program/not_allowed': [
         ...runWarnings,
         ...run.filter(isDirectory).map((folder) => `Name a file in ${folder}, relative to that folder.`),

@@ -1,7 +1,7 @@
 /**
  * Merges a new server entry with the entry that it replaces, so that `setup --force` keeps the user's settings.
  *
- * `--files` and `--run` on the command line replace the old entry's option of that name. All other options are inherited.
+ * `--files`, `--run` and `--sources` on the command line replace the old entry's option of that name. All other options are inherited.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Server } from './settings-format.ts';
@@ -35,7 +35,7 @@ export function replaceEntry(existing: unknown, server: Server, reset = false): 
     (option) => !requested.some((each) => isDeepStrictEqual(each, option)),
   );
   const isDropped = ([flag]: Option): boolean =>
-    (flag === '--run' || flag === '--files') && requested.some(([other]) => other === flag);
+    (flag === '--run' || flag === '--files' || flag === '--sources') && requested.some(([other]) => other === flag);
   if (reset) return { server, kept: [], dropped: [...customProperties, ...extra.map((option) => option.join(' '))] };
   const inherited = extra.filter((option) => !isDropped(option));
   const remaining = requested.filter(([flag]) => !inherited.some(([other]) => other === flag));

@@ -2,8 +2,10 @@
  * Builds the command with which a host starts this installation of quorate. It uses absolute paths, since hosts start
  * programs in arbitrary directories and with a minimal PATH.
  */
+
 import { existsSync } from 'node:fs';
 import { fail } from '../../kernel/failure.ts';
+import { resolveUserPath } from '../../runtime/files/user-path.ts';
 import { existingFolder } from './existing-folder.ts';
 import type { Server } from './settings-format.ts';
 
@@ -22,11 +24,12 @@ const RUNNER_CACHE = /[\\/](?:_npx|dlx|dlx-\d+|bunx-[^\\/]+)[\\/]/;
 /** Homebrew deletes a version's directory on upgrade, but keeps a stable symlink to the current version. */
 const HOMEBREW_VERSION = /^(.*)\/Cellar\/([^/]+)\/[^/]+\//;
 
-/** The server may read files in `folders`, and start the programs in `programsFolder`. */
+/** The server may read files in `folders`, start the programs in `programsFolder`, and fetch from the stores in `sourcesFile`. */
 export function startCommand(
   { node, program }: Pick<Installation, 'node' | 'program'>,
   folders: readonly string[],
   programsFolder?: string,
+  sourcesFile?: string,
 ): Server {
   if (program.endsWith('.ts')) {
     return failOnProgram(
@@ -44,7 +47,8 @@ export function startCommand(
   }
   const files = folders.flatMap((folder) => ['--files', existingFolder(folder)]);
   const run = programsFolder === undefined ? [] : ['--run', existingFolder(programsFolder, '--run')];
-  return { command: stablePath(node), args: [program, 'serve', '--answers', 'brief', ...files, ...run] };
+  const sources = sourcesFile === undefined ? [] : ['--sources', resolveUserPath('.', sourcesFile)];
+  return { command: stablePath(node), args: [program, 'serve', '--answers', 'brief', ...files, ...run, ...sources] };
 }
 
 function stablePath(node: string): string {

@@ -9,7 +9,8 @@ import { fail } from '../../../kernel/failure.ts';
 import { shellQuote } from '../../../kernel/shell-words.ts';
 import { createDirectory } from '../../../runtime/files/create-directory.ts';
 import { writeErrorReason } from '../../../runtime/files/write-failure.ts';
-import { withoutPrograms } from '../../../runtime/registry/tool-groups.ts';
+import { withoutPrograms, withSources } from '../../../runtime/registry/tool-groups.ts';
+import { prepareSources } from '../../../runtime/sources/telemetry-sources.ts';
 import { RESPONSE_FORMATS, withDefaultFormat } from '../../../runtime/threads/response-format.ts';
 import { registryTools } from '../../agent/agent-tools.ts';
 import { ASK_FORMAT, ASK_LIMITS, type AskResult, ask } from '../../agent/ask.ts';
@@ -33,6 +34,7 @@ interface AskFlags extends ModelFlags {
   readonly answers?: string;
   readonly files?: readonly string[];
   readonly run?: string;
+  readonly sources?: string;
   readonly maxTurns?: string;
   readonly contextTokens?: string;
   readonly timeLimitMs?: string;
@@ -82,6 +84,7 @@ export function addAskCommand(program: Command, cli: CommandContext): void {
       (folder: string, earlier: readonly string[] | undefined) => [...(earlier ?? []), folder],
     )
     .option('--run <folder>', 'let the test tools start the programs in this folder; without it, the model lacks them')
+    .option('--sources <file>', 'let the model fetch from the telemetry stores in this file; default QUORATE_SOURCES')
     .option('--resume <file>', 'resume the conversation in a transcript')
     .option('--transcript <file>', 'transcript path; default a new file in the state directory')
     .option('--max-turns <count>', `maximum number of model turns; default ${ASK_LIMITS.turns}`)
@@ -115,14 +118,16 @@ async function runAsk(cli: CliContext, argument: string | undefined, flags: AskF
   const backend = await createBackend(cli, flags);
   const path = flags.transcript ?? resume ?? (await newTranscript(cli));
   const transcript = transcriptWriter(path);
-  const pool = createPooledExecutor(fileRoots, runFolder);
+  const sourcesFile = flags.sources ?? (terminal.environment.QUORATE_SOURCES || undefined);
+  if (sourcesFile !== undefined) await prepareSources(sourcesFile, cli.stateDirectory);
+  const pool = createPooledExecutor(fileRoots, runFolder, sourcesFile);
   const executor = withDefaultFormat(answers, withSettingsAdvice({ advice: ADVICE }, pool));
   const view = createAskView(terminal);
   const served = runFolder === undefined ? withoutPrograms(registry, ENABLE_TESTS) : registry;
   const outcome = await ask(question, {
     backend,
     system: runFolder === undefined ? `${restrictPersona(AGENT_TEXT, served)}\n\n${ENABLE_TESTS}` : AGENT_TEXT,
-    tools: registryTools(served, executor),
+    tools: registryTools(sourcesFile === undefined ? served : withSources(served), executor),
     unserved: served.unserved,
     runs,
     limits,

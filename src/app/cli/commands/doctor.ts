@@ -21,6 +21,7 @@ import { padEnd, withoutControls } from '../render/wrap.ts';
 
 interface DoctorFlags {
   readonly server?: string;
+  readonly sources?: string;
   readonly json?: true;
 }
 
@@ -31,7 +32,7 @@ export function addDoctorCommand(program: Command, cli: CommandContext): void {
     description:
       'Checks Node, the state directory, the worker threads (with real calls), optional programs, ' +
       'the compiler, isolation and stores of service tests, ' +
-      'the MCP hosts configured by `quorate setup`, and with --server a running HTTP server.\n\n' +
+      'the MCP hosts configured by `quorate setup`, each telemetry store of --sources, and with --server a running HTTP server.\n\n' +
       'Exit code 0 if nothing is wrong, else 2.',
     examples: [
       ['quorate doctor', 'check this machine'],
@@ -39,6 +40,7 @@ export function addDoctorCommand(program: Command, cli: CommandContext): void {
     ],
   })
     .option('--server <url>', 'also check a running server, e.g. http://127.0.0.1:8765')
+    .option('--sources <file>', 'also test the telemetry stores in this file; default QUORATE_SOURCES')
     .option('--json', 'print the results as JSON')
     .action(async (flags: DoctorFlags) => {
       const results = await runChecks(cli, flags);
@@ -49,8 +51,9 @@ export function addDoctorCommand(program: Command, cli: CommandContext): void {
     });
 }
 
-async function runChecks(cli: CliContext, { server }: DoctorFlags): Promise<CheckResult[]> {
+async function runChecks(cli: CliContext, { server, sources }: DoctorFlags): Promise<CheckResult[]> {
   const { nodeVersion, stateDirectory, registry, createPooledExecutor, terminal, installation } = cli;
+  const sourcesFile = sources ?? terminal.environment.QUORATE_SOURCES;
   const { checkServiceTests } = await import('../doctor/services.ts');
   return [
     checkNode(nodeVersion),
@@ -59,6 +62,7 @@ async function runChecks(cli: CliContext, { server }: DoctorFlags): Promise<Chec
     ...(await checkServiceTests(cli)),
     checkProgram('claude', 'Claude Code, for the plugin', terminal.environment),
     ...checkHosts({ ...installation, environment: terminal.environment }),
+    ...(sourcesFile ? await (await import('../doctor/stores.ts')).checkStores(sourcesFile) : []),
     ...(server === undefined ? [] : [await checkServer(server)]),
   ];
 }

@@ -8,6 +8,7 @@ import type { LogReport } from '../../../../tools/interpret-logs/schema.ts';
 import { defined } from '../../../kernel/defined.ts';
 import { FailureError, fail } from '../../../kernel/failure.ts';
 import { TIME_LIMIT_MS_LONG } from '../../../kernel/limits.ts';
+import { shellQuote } from '../../../kernel/shell-words.ts';
 import { type ToolReport, withoutAnswer } from '../../../runtime/registry/tool-report.ts';
 import { assertValidResult } from '../../../runtime/registry/validate-result.ts';
 import { spellForShell, withCallsAsSteps } from '../advice/shell-spelling.ts';
@@ -27,11 +28,14 @@ import { fitScreen, joinSections } from '../render/screen.ts';
 import { DETAILED_HINT } from '../screens/print-result.ts';
 import type { Terminal } from '../terminal.ts';
 import { addQueryOptions, type QueryFlags, queryOf } from './logs-query.ts';
+import { addScopeOptions, type ScopeFlags, scopeOf } from './logs-scope.ts';
 import { type FileFlags, outputFiles, writeOutputFiles } from './output-files.ts';
 import { limitedResult } from './run-call.ts';
 import { fileBytes, resolveTimeLimitMs } from './time-limit.ts';
 
 const FIELDS = {
+  namespace: 'scope.namespace',
+  service: 'scope.services',
   since: 'since',
   until: 'until',
   system: 'system',
@@ -52,7 +56,7 @@ const FIELDS = {
 /** Maps each diagram flag to its result field. */
 const FILES = { svg: 'timeline_svg', html: 'page_html' } as const;
 
-interface LogsFlags extends FileFlags<typeof FILES>, QueryFlags {
+interface LogsFlags extends FileFlags<typeof FILES>, QueryFlags, ScopeFlags {
   readonly node: readonly string[];
   readonly role: readonly string[];
   readonly since?: string;
@@ -71,7 +75,7 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
       'Counts the failed requests, the errors and the changes of state of each service in any logs. It also diagnoses a cluster, with its outages and recovery steps, for etcd, ' +
       'Consul, ZooKeeper, Kafka, Redis, MongoDB, PostgreSQL with Patroni, Galera, Cassandra, RabbitMQ and others, including output from journald, ' +
       'docker compose and kubectl. Exported traces, metrics and Kubernetes objects can be mixed with the logs. Archives and support bundles are read as they are; files named after a node, or in its ' +
-      'folder, belong to that node. The options from --sql to --offset query the logs instead of diagnosing them.\n\n' +
+      'folder, belong to that node. With --namespace or --service, it fetches the period from the stores in --sources instead. The options from --sql to --offset query the logs instead of diagnosing them.\n\n' +
       'Exit codes: 0 no failure found or query answered, 1 a failure was found, 2 bad input, 3 the logs are inconclusive or the search is incomplete, 70 an internal error.',
     examples: [
       [
@@ -89,6 +93,7 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
         `quorate logs examples/etcd --sql "SELECT source, level, count(*) FROM logs GROUP BY 1, 2"`,
         'query the records with SQL',
       ],
+      ['quorate logs --sources sources.yaml --namespace shop --since 20m', 'fetch an incident from your own stores'],
       ['kubectl logs -l app=etcd --prefix --timestamps | quorate logs', 'several nodes in one stream'],
     ],
   })
@@ -100,10 +105,13 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
       repeatable,
       [],
     )
-    .option('--since <time>', 'read events from this time on, in UTC, e.g. 10:20 or 2026-11-22T10:20')
+    .option(
+      '--since <time>',
+      'read events from this time on, in UTC, e.g. 10:20 or 2026-11-22T10:20; for a fetch also 30m, the default',
+    )
     .option('--until <time>', 'read events up to this time, the end of the period')
     .option('--system <name>', 'read only this system and those it runs with, e.g. etcd');
-  addQueryOptions(command)
+  addQueryOptions(addScopeOptions(command))
     .option('--time-limit-ms <ms>', `time limit; default ${TIME_LIMIT_MS_LONG}, plus 1000 per megabyte`)
     .option('--html <file>', 'write an HTML page with the incident timeline')
     .option('--svg <file>', 'write only the timeline diagram')
@@ -127,23 +135,25 @@ async function interpret(
 ): Promise<ExitCode> {
   const { terminal, createExecutor } = cli;
   const diagrams = outputFiles(FILES, flags);
-  const named = await spoolSources(sources, spool, terminal);
+  const scope = scopeOf(flags, sources);
+  const named = scope === undefined ? await spoolSources(sources, spool, terminal) : [];
   const files = expandFiles(named, 'logs');
   const { since, until, system, detailed, json } = flags;
   const baseline = expandPatterns(flags.baseline);
   const query = queryOf({ ...flags, baseline }, diagrams.length > 0);
   const isDetailed = detailed === true;
+  // The tool lists folders itself, which keeps the arguments and the reproduce command short.
+  const given = flags.node.length === 0 ? { paths: expandPatterns(named) } : namedFirst(files, flags.node);
   const input = {
-    // The tool lists folders itself, which keeps the arguments and the reproduce command short.
-    ...(flags.node.length === 0 ? { paths: expandPatterns(named) } : namedFirst(files, flags.node)),
+    ...(scope === undefined ? given : { scope }),
     ...defined({ since, until, system, query, roles: rolesOf(flags.role) }),
     ...(flags.timeLimitMs !== undefined && { time_limit_ms: resolveTimeLimitMs(flags.timeLimitMs, 0) }),
     include: diagrams.map(({ field }) => field),
     response_format: isDetailed ? 'detailed' : 'concise',
   };
   const allFiles = [...files, ...expandFiles(baseline, 'logs')];
-  const roots = [...new Set([...input.paths, ...baseline, ...allFiles])].map((path) => resolve(path));
-  const executor = createExecutor(roots, undefined, 'report');
+  const roots = [...new Set([...given.paths, ...baseline, ...allFiles])].map((path) => resolve(path));
+  const executor = createExecutor(roots, undefined, 'report', { file: flags.sources, saveFolder: flags.save });
   const bar = createProgressBar(terminal);
   try {
     const outcome = await executor.call(
@@ -165,6 +175,8 @@ async function interpret(
       query === undefined ? renderDiagnosis(shown, flags, page) : joinSections(logQuerySections(shown, page));
     const text = json === true ? `${JSON.stringify(await limitedResult(cli, tool, input, result))}\n` : forPeople;
     terminal.out.write(text.replaceAll(`${spool}${sep}`, ''));
+    if (flags.save !== undefined)
+      terminal.err.write(`Saved the fetch. To read it again: quorate logs ${shellQuote(flags.save)}\n`);
     return exitCodeOf({ ok: true, value: result }, tool.name);
   } finally {
     await executor.close();

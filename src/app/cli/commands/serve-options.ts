@@ -20,6 +20,8 @@ export interface ServeOptions {
   readonly missingFolders?: readonly string[];
   /** Folder whose programs the test tools may start. Absent: they are not served. */
   readonly programsFolder?: string;
+  /** The file with the telemetry stores from which `interpret_logs` may fetch. */
+  readonly sourcesFile?: string;
   /** The recipes that `test_implementation` may run. */
   readonly stores?: readonly string[];
   /** The default response format; `concise` if absent. */
@@ -48,6 +50,7 @@ export interface HttpOptions {
 export interface CommonFlags {
   readonly files?: readonly string[];
   readonly run?: string;
+  readonly sources?: string;
   readonly answers?: string;
   readonly tools?: string;
 }
@@ -85,7 +88,10 @@ export function quickServeOptions(args: readonly string[], registry: ToolListing
   return options.ok ? options.value : undefined;
 }
 
-export function commonOptions({ files, run, answers, tools }: CommonFlags, registry: ToolListing): ServeOptions {
+export function commonOptions(
+  { files, run, sources, answers, tools }: CommonFlags,
+  registry: ToolListing,
+): ServeOptions {
   const names = tools?.split(',').map((name) => name.trim());
   const served = names === undefined ? registry : selectTools(registry, names);
   const needsRun = served.tools.filter(({ startsPrograms }) => startsPrograms === true).map(({ name }) => name);
@@ -98,6 +104,7 @@ export function commonOptions({ files, run, answers, tools }: CommonFlags, regis
     missingFolders,
     fileRoots: files?.filter((folder) => !missingFolders?.includes(folder)).map((folder) => existingFolder(folder)),
     programsFolder: run === undefined ? undefined : existingFolder(run, '--run'),
+    sourcesFile: sources,
     answers: answers === undefined ? undefined : parseResponseFormat(answers),
     tools: names,
     warnings: isRunUnused

@@ -82,6 +82,10 @@ export function addServeCommand(program: Command, cli: CliContext): void {
       '--run <folder>',
       'let the test tools start the programs in this folder; without this option, they are not served',
     )
+    .option(
+      '--sources <file>',
+      'let interpret_logs fetch from the telemetry stores in this file; over stdio, default QUORATE_SOURCES',
+    )
     .option('--stores <names>', 'with --run, also let it run these recipes, e.g. etcd,redis')
     .option(
       '--limit <name=number>',

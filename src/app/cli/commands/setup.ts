@@ -2,9 +2,11 @@
  * `quorate setup`: configures an MCP host to start this installation of quorate. This file only parses the options; the
  * host definitions are in `src/app/setup`.
  */
+
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../../kernel/failure.ts';
+import { readSourcesFile } from '../../../runtime/sources/sources-file.ts';
 import { writeSettings } from '../../setup/add-server.ts';
 import { findHost, hostFile } from '../../setup/find-host.ts';
 import { HOSTS } from '../../setup/host-table.ts';
@@ -21,6 +23,7 @@ interface SetupFlags {
   readonly file?: string;
   readonly files?: readonly string[];
   readonly run?: string;
+  readonly sources?: string;
 }
 
 /**
@@ -46,18 +49,23 @@ export function addSetupCommand(program: Command, { terminal, installation }: Cl
     .option('--write', "add the server to the host's settings file")
     .option('--files <folder>', 'let calls read files in this folder; repeatable', collect)
     .option('--run <folder>', 'let the test tools start the programs in this folder', onlyOnce)
+    .option('--sources <file>', 'let interpret_logs fetch from the telemetry stores in this file')
     .option('--name <name>', 'name of the server in the host', 'quorate')
     .option('--file <file>', "settings file to use instead of the host's default")
     .option(
       '--force',
       'with --write: replace a server of the same name; an existing quorate entry keeps its env and other options',
     )
-    .option('--reset', 'with --force: keep nothing from the old entry, which revokes its --files and --run')
+    .option('--reset', 'with --force: keep nothing from the old entry, which revokes its --files, --run and --sources')
     .action((name: string, flags: SetupFlags) => {
       const definition = findHost(name);
       // The host's own command would write to its default file.
       const host = flags.file === undefined ? definition : { ...definition, addCommand: undefined };
-      const server = { ...host.extraFields, ...startCommand(installation, flags.files ?? [], flags.run) };
+      if (flags.sources !== undefined) readSourcesFile(flags.sources);
+      const server = {
+        ...host.extraFields,
+        ...startCommand(installation, flags.files ?? [], flags.run, flags.sources),
+      };
       const file =
         flags.file === undefined
           ? hostFile(host, { ...installation, environment: terminal.environment })
