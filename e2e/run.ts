@@ -45,6 +45,7 @@ import { serviceTimerChecks } from './service-timers.ts';
 import { serviceVendorChecks } from './service-vendors.ts';
 import { settingListChecks } from './setting-lists.ts';
 import { shutdownChecks } from './shutdown.ts';
+import { sourceChecks } from './sources.ts';
 import { storeBugChecks } from './store-bugs.ts';
 import { storeChecks } from './stores.ts';
 import { sweepChecks } from './sweep.ts';
@@ -61,6 +62,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   designs: designChecks,
   'failover-retries': failoverRetryChecks,
   stores: storeChecks,
+  sources: sourceChecks,
   crash: crashChecks,
   'service-oracle': serviceOracleChecks,
   'service-timers': serviceTimerChecks,
