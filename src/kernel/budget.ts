@@ -118,6 +118,11 @@ export function withTimeReserve(parent: Budget, fraction: number | (() => number
   };
 }
 
+/** A budget reads its clock only as steps are spent, so work that has waited must update it. */
+export function readClock(budget: Budget): void {
+  budget.spend(STEPS_PER_CLOCK_CHECK);
+}
+
 /** For work that has no partial result. A step limit does not end it. */
 export function failIfOutOfTime({ exhausted }: Budget): void {
   if (exhausted === undefined || exhausted.kind === 'steps') return;

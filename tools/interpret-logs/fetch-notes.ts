@@ -35,17 +35,19 @@ export function notesOfReport(fetches: readonly FetchManifest[]): Additions {
 export function withFetchNotes(
   report: AnsweredLogReport,
   fetches: readonly FetchManifest[],
-  isSql: boolean,
+  sql: string | undefined,
 ): AnsweredLogReport {
   const stores = fetches.flatMap((each) => each.stores);
-  const sampled = stores.filter(({ sample }) => sample !== undefined);
+  const isRead = ({ kind }: StoreResult): boolean =>
+    (kind === 'jaeger' ? /\bspans\b/i : /\b(?:logs|sources)\b/i).test(sql ?? 'logs');
+  const sampled = stores.filter((store) => store.sample !== undefined && isRead(store));
   const conditions = [
     ...fetches.map(({ period }) => `The fetch covers ${clockOf(period.fromMs)} to ${clockOf(period.untilMs)} UTC.`),
     ...describeGaps(stores),
     sampled.length === 0
       ? ''
       : `It has only a sample from ${formatList(sampled.map(({ name }) => name))}, whose counts are no totals.`,
-    isSql && hasWeights(stores) ? 'On logs, sum(weight) estimates a total.' : '',
+    sql !== undefined && hasWeights(sampled) ? 'On logs, sum(weight) estimates a total.' : '',
   ];
   return addToAnswer(
     { ...report, ...((hasGaps(fetches) || sampled.length > 0) && { complete: false }) },

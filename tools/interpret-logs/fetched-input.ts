@@ -5,6 +5,7 @@ import type { LogContext } from '../../src/engines/logs/input/log-call.ts';
 import { fileNameOf } from '../../src/engines/logs/input/log-origins.ts';
 import { parseObject } from '../../src/engines/logs/syntax/fields.ts';
 import { rankMetric, STRATA } from '../../src/engines/logs/syntax/strata.ts';
+import { readClock } from '../../src/kernel/budget.ts';
 import { formatTimestamp } from '../../src/kernel/calendar.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { defined } from '../../src/kernel/defined.ts';
@@ -58,6 +59,7 @@ export async function fetchScope(request: LogRequest, scope: Scope, context: Too
       },
     { limitMs: FETCH_SHARE * (budget.time?.limitMs ?? TIME_LIMIT_MS_DEFAULT), signal, progress },
   );
+  readClock(budget);
   const period = timesOf(isAskedAlike(manifest, asked) ? manifest.period : fetchPeriodOf(asked, nowMs));
   // A query without a period also reads the baseline.
   const selected =

@@ -105,7 +105,7 @@ export const interpretLogs = defineTool({
     const { sql } = query;
     const report =
       sql === undefined ? answerQuery(input, query, reading) : await answerSql(input, { ...query, sql }, reading);
-    return withFetchNotes(report, fetches, sql !== undefined);
+    return withFetchNotes(report, fetches, sql);
   },
   thread: () => (request) => runSql(request as SqlRequest),
   ignored: ignoredArguments,

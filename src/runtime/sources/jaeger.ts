@@ -5,6 +5,7 @@
  */
 
 import pLimit from 'p-limit';
+import { plural } from '../../kernel/format.ts';
 import { formatThousands } from '../../kernel/format-time.ts';
 import { sampleName, type Window } from '../../kernel/telemetry.ts';
 import type { Connection, OpenStore } from './connection.ts';
@@ -44,7 +45,7 @@ const PROBED_SERVICES_MAX = 150;
 /** Some backends remove duplicates after they apply the limit. */
 const FULL_SHARE = 0.8;
 /** The first `judged` cells must each cost so little that `sampled` of them fit the budget. */
-const CELLS = { min: 16, growth: 4, judged: 8, sampled: 64, lengthMinMs: 20 };
+const CELLS = { min: 16, growth: 4, judged: 8, sampled: 32, lengthMinMs: 20 };
 const NAMESPACE_ATTRIBUTES = 'k8s.namespace.name service.namespace';
 
 export const openJaeger: OpenStore<Config> = (config, http) => {
@@ -212,7 +213,7 @@ async function findServices(
     gap(`the traces of ${someOf(unknown)} (their spans name no namespace, so name the services)`);
   else if (unknown.length > 0) note(`The spans of ${someOf(unknown)} name no namespace, and were not searched.`);
   if (others.length > 0)
-    note(`The newest traces of ${someOf(others)} are in other namespaces, so their older ones were not searched.`);
+    note(`It skipped ${plural(others.length, 'service')} whose newest traces are in other namespaces.`);
   return members;
 }
 
@@ -220,12 +221,13 @@ async function fetchTraces(search: Search, probes: readonly Probe[], job: Job): 
   const { period, scope } = job;
   const services = probes.map(({ service }) => service);
   const traces = new Map(probes.flatMap((probe) => probe.traces.map((trace) => [trace.id, trace] as const)));
-  const busy = probes.flatMap((probe) => (probe.traces.length >= FULL_SHARE * PROBE_TRACES ? [probe.service] : []));
+  const busy = probes.flatMap(({ service, traces: { length } }) =>
+    length >= FULL_SHARE * PROBE_TRACES ? [new ServiceSearch(search, service, job)] : [],
+  );
   let cells = new Cells(period, CELLS.min);
   let error: StoreError | undefined;
   try {
-    while (!(await fetchCells(search, busy, cells, traces, job.gap)))
-      cells = new Cells(period, CELLS.growth * cells.count);
+    while (!(await fetchCells(search.http, busy, cells, traces))) cells = new Cells(period, CELLS.growth * cells.count);
   } catch (caught) {
     if (cells.finished.size === 0) throw caught;
     error = asStoreError(caught);
@@ -254,24 +256,51 @@ async function fetchTraces(search: Search, probes: readonly Probe[], job: Job): 
 
 /** Returns false if the first cells are so large that the budget would cover too few of them. */
 async function fetchCells(
-  search: Search,
-  services: readonly string[],
+  http: Connection,
+  services: readonly ServiceSearch[],
   cells: Cells,
   traces: Map<string, Trace>,
-  gap: Job['gap'],
 ): Promise<boolean> {
-  const { bytes, bytesLeft } = search.http;
+  const { bytes, bytesLeft } = http;
   for (let turn = 0; turn < cells.count; turn++) {
     const cell = cells.count - 1 - reversedBits(turn, cells.count);
     const mayDivide = turn < CELLS.judged && cells.lengthMs > CELLS.lengthMinMs;
     for (const service of services)
-      for await (const page of search.pages(service, cells.windowOf(cell), gap)) {
+      for await (const page of service.pagesOf(cells, cell)) {
         for (const trace of page) traces.set(trace.id, trace);
-        if (mayDivide && search.http.bytes - bytes > ((turn + 1) * bytesLeft) / CELLS.sampled) return false;
+        if (mayDivide && http.bytes - bytes > ((turn + 1) * bytesLeft) / CELLS.sampled) return false;
       }
     cells.finished.add(cell);
   }
   return true;
+}
+
+/** A quiet service would cost a request for each small cell. So an empty cell leads to one search of the large cell around it. */
+class ServiceSearch {
+  private readonly search: Search;
+  private readonly service: string;
+  private readonly job: Job;
+  /** Whether that search returned all traces. */
+  private readonly isFetched = new Map<number, boolean>();
+
+  constructor(search: Search, service: string, job: Job) {
+    this.search = search;
+    this.service = service;
+    this.job = job;
+  }
+
+  async *pagesOf(cells: Cells, cell: number): AsyncGenerator<Trace[]> {
+    const { search, service, job, isFetched } = this;
+    const large = Math.floor((cell * CELLS.min) / cells.count);
+    if (isFetched.get(large) === true) return;
+    for await (const page of search.pages(service, cells.windowOf(cell), job.gap)) {
+      yield page;
+      if (page.length > 0 || isFetched.has(large) || cells.count === CELLS.min) continue;
+      const around = await search.page(service, new Cells(job.period, CELLS.min).windowOf(large), PROBE_TRACES);
+      yield around;
+      isFetched.set(large, around.length < FULL_SHARE * PROBE_TRACES);
+    }
+  }
 }
 
 /** Equal parts of a period. Their count is a power of two. */
