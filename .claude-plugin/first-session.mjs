@@ -13,7 +13,7 @@ const INTERNAL_ERROR = -32_603;
 
 /** `built` settles when the build ends. `command` is the path of the server followed by its arguments. */
 export async function serveWhileBuilding(built, command) {
-  const responses = JSON.parse(readFileSync(new URL('first-answers.json', import.meta.url), 'utf8'));
+  const responses = readResponses();
   const queued = [];
   const lines = createInterface({ input: process.stdin });
   lines.on('line', (line) => {
@@ -35,6 +35,16 @@ export async function serveWhileBuilding(built, command) {
     return;
   }
   handOver(lines, queued, command);
+}
+
+function readResponses() {
+  const text = readFileSync(new URL('first-answers.json', import.meta.url), 'utf8');
+  const { toolsWithSources, ...responses } = JSON.parse(text);
+  // Some hosts leave the placeholder in place when a setting is unset.
+  if (!/^(?!\$\{).*\S/.test(process.env.QUORATE_SOURCES ?? '')) return responses;
+  const list = responses['tools/list'];
+  list.tools = list.tools.map((tool) => toolsWithSources.find(({ name }) => name === tool.name) ?? tool);
+  return responses;
 }
 
 function staticResponse({ protocolVersions, ...responses }, { id, method, params }) {

@@ -2,6 +2,7 @@
  * Generates `.claude-plugin/first-answers.json`: the static MCP responses that the plugin serves while quorate is being
  * built.
  */
+
 import {
   InMemoryTransport,
   type JSONRPCMessage,
@@ -10,6 +11,8 @@ import {
 } from '@modelcontextprotocol/server';
 import { createServerFactory } from '../../src/app/mcp/server.ts';
 import type { ServerDependencies } from '../../src/app/mcp/server-dependencies.ts';
+import { describeTools } from '../../src/app/mcp/tool-requests.ts';
+import { withSources } from '../../src/runtime/registry/tool-groups.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
 const CLIENT = {
@@ -40,5 +43,9 @@ export async function generateFirstAnswers(dependencies: ServerDependencies): Pr
     responses[method] = response.result;
   }
   await server.close();
+  const { registry } = dependencies;
+  responses.toolsWithSources = describeTools(withSources(registry)).filter(
+    ({ name }) => registry.find(name).sourcesArgument,
+  );
   return { path: '.claude-plugin/first-answers.json', content: `${JSON.stringify(responses)}\n` };
 }

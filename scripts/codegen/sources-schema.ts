@@ -6,6 +6,6 @@ import type { GeneratedFile } from './generated-file.ts';
 import { layoutJson } from './layout-json.ts';
 
 export function generateSourcesSchema(): GeneratedFile {
-  const schema = z.toJSONSchema(sourcesFileSchema, { io: 'input', target: 'draft-7', reused: 'ref' });
+  const schema = z.toJSONSchema(sourcesFileSchema, { io: 'input', target: 'draft-7' });
   return { path: 'docs/sources.schema.json', content: `${layoutJson({ title: 'quorate sources file', ...schema })}\n` };
 }

@@ -95,6 +95,14 @@ test('an error in the middle of paging costs the oldest records, and the answer 
   expect(totals?.errors).toBe(totalsOf(shopRecords(SMALL), PERIOD).errors);
 });
 
+test('a store whose collector has stopped is not taken for a quiet one', async () => {
+  const entries = entriesOf(SMALL).filter(({ ns }) => ns < BigInt(PERIOD.sinceMs + 60_000) * 1_000_000n);
+  await using store = await startTestServer(lokiStandIn({ team: entries }));
+  expect((await withStores({ logs: lokiAt(store) }).call()).summary).toMatch(
+    /^Partial result\..* the time after \S+ \(it has nothing newer/,
+  );
+});
+
 test('no request follows a 429 before its Retry-After', async () => {
   await using store = await startTestServer(
     withFault(shop, { status: 429, headers: { 'Retry-After': '1' } }, { times: 1 }),

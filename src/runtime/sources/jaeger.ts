@@ -10,7 +10,7 @@ import { formatThousands } from '../../kernel/format-time.ts';
 import { sampleName, type Window } from '../../kernel/telemetry.ts';
 import type { Connection, OpenStore } from './connection.ts';
 import type { ConfigOf } from './sources-schema.ts';
-import { asStoreError, clockOf, isoOf, type Job, listOf, StoreError, someOf } from './store.ts';
+import { asStoreError, clockOf, isoOf, type Job, listOf, reportEarlyEnd, StoreError, someOf } from './store.ts';
 
 type Config = ConfigOf<'jaeger'>;
 
@@ -237,17 +237,21 @@ async function fetchTraces(search: Search, probes: readonly Probe[], job: Job): 
   const isInScope = ({ service, namespaces }: Trace['parts'][number]): boolean =>
     services.includes(service) &&
     (!isFiltered || namespaces.length === 0 || namespaces.includes(scope.namespace as string));
-  const lines = [...traces.values()]
+  const kept = [...traces.values()]
     .filter(({ parts }) => parts.some(isInScope))
     .map((trace) => ({ ...trace, startMs: startOf(trace, services) }))
     // A long trace is found from more cells, so only its start may decide.
     .filter(({ startMs }) => error === undefined || cells.hasFinished(startMs))
-    .sort((a, b) => a.startMs - b.startMs || (a.id < b.id ? -1 : 1))
-    .map(({ text }) => text);
+    .sort((a, b) => a.startMs - b.startMs || (a.id < b.id ? -1 : 1));
+  const lines = kept.map(({ text }) => text);
   const nameOf = (base: string): string =>
     error === undefined ? `${base}.json` : sampleName(base, finished.size, count, 'json');
   await job.write(nameOf, lines, [lines.length, 'trace']);
-  if (error === undefined) return;
+  if (error === undefined)
+    return reportEarlyEnd(
+      job,
+      kept.map(({ startMs }) => startMs),
+    );
   job.sampled(
     `The sample has the traces of ${formatThousands(finished.size)} of ${formatThousands(count)} equal parts of the time.`,
   );

@@ -3,11 +3,12 @@
  * so that rare errors are complete. Windows are fetched whole and newest first: a cut then costs the oldest part, and
  * never leaves the failures of a time without its successes.
  */
+
 import { formatList } from '../../kernel/format.ts';
 import { formatThousands } from '../../kernel/format-time.ts';
 import { type RecordCondition, type Stratum, sampleName, type Window } from '../../kernel/telemetry.ts';
 import type { Connection } from './connection.ts';
-import { asStoreError, clockOf, type Job, splitWindow, sumOf } from './store.ts';
+import { asStoreError, clockOf, type Job, reportEarlyEnd, splitWindow, sumOf } from './store.ts';
 
 export interface LogStore {
   count(window: Window, selection: Selection): Promise<number>;
@@ -65,26 +66,45 @@ export async function fetchRecords(store: LogStore, job: Job, http: Connection):
       break;
     }
   }
-  const whole: Entry[][] = [];
-  let missing = 0;
-  for (const [at, { name }] of plan.strata.entries())
-    for (const isBaseline of [true, false]) {
+  const groups = plan.strata.flatMap((stratum, at) =>
+    [true, false].map((isBaseline): Group => {
       const own = fetched.filter(({ slice }) => slice.isBaseline === isBaseline).toReversed();
       const entries = own.flatMap((each) => each.entries[at] ?? []);
       const total = sumOf(own.map(({ slice }) => slice.counts[at] ?? 0));
-      const rate = plan.rates[at] as number;
-      // A sample this far below its expected size is no chance.
-      if (rate === 1 ? entries.length < total : entries.length < total / rate / 2 - 20)
-        missing += total - rate * entries.length;
-      if (rate === 1 || entries.length >= total) whole.push(entries);
-      else
-        await writeEntries(job, entries, (base) =>
-          sampleName(base, entries.length, total, `${isBaseline ? 'baseline-' : ''}${name}.jsonl`),
-        );
-    }
-  await writeEntries(job, whole.flat(), (base) => `${base}.jsonl`);
+      return { ...stratum, isBaseline, entries, total, rate: entries.length < total ? (plan.rates[at] as number) : 1 };
+    }),
+  );
+  const { whole = [], sampled = [] } = Object.groupBy(groups, ({ rate }) => (rate === 1 ? 'whole' : 'sampled'));
+  await writeEntries(
+    job,
+    whole.flatMap(({ entries }) => entries),
+    (base) => `${base}.jsonl`,
+  );
+  for (const { name, isBaseline, entries, total } of sampled)
+    await writeEntries(job, entries, (base) =>
+      sampleName(base, entries.length, total, `${isBaseline ? 'baseline-' : ''}${name}.jsonl`),
+    );
+  const missing = sumOf(groups.map(missingFrom));
   if (missing > 0) job.gap(`${formatThousands(missing)} records that it counts, but did not return`);
-  if (plan.rates.some((rate) => rate > 1)) job.sampled(describeSample(plan));
+  if (sampled.length > 0) job.sampled(describeSample(groups.filter(({ isBaseline }) => !isBaseline)));
+  reportEarlyEnd(
+    job,
+    groups.flatMap(({ entries }) => entries.map(({ timeMs }) => timeMs)),
+  );
+}
+
+/** The records of one stratum, in the baseline or in the period. */
+interface Group extends Pick<Stratum, 'name' | 'description'> {
+  readonly isBaseline: boolean;
+  readonly entries: Entry[];
+  /** By the store's count. */
+  readonly total: number;
+  readonly rate: number;
+}
+
+/** A sample that is far below its expected size is no chance. */
+function missingFrom({ entries: { length }, total, rate }: Group): number {
+  return length < (rate === 1 ? total : total / rate / 2 - 20) ? total - rate * length : 0;
 }
 
 function writeEntries(job: Job, entries: Entry[], nameOf: (base: string) => string): Promise<void> {
@@ -155,19 +175,14 @@ export function ratesOf(needs: readonly number[], priorities: readonly number[],
   return strata.map(({ rate }) => rate);
 }
 
-function describeSample({ strata, rates, slices }: Plan): string {
-  const counted = strata.map(({ description }, at) => ({
-    description,
-    rate: rates[at] as number,
-    count: sumOf(slices.map(({ counts, isBaseline }) => (isBaseline ? 0 : (counts[at] as number)))),
-  }));
+function describeSample(groups: readonly Group[]): string {
   // The first stratum has the errors. A later one needs no words if it is complete.
-  const parts = counted
-    .filter(({ rate, count }, at) => count > 0 && (rate > 1 || at === 0))
+  const parts = groups
+    .filter(({ rate, total }, at) => total > 0 && (rate > 1 || at === 0))
     .map(
-      ({ description, rate, count }) =>
-        `${rate === 1 ? 'all' : `1 in ${formatThousands(rate)} of`} ${formatThousands(count)} ${description}`,
+      ({ description, rate, entries, total }) =>
+        `${rate === 1 ? 'all' : `${formatThousands(entries.length)} of`} ${formatThousands(total)} ${description}`,
     );
-  const total = formatThousands(sumOf(counted.map(({ count }) => count)));
-  return `Of its ${total} records in the period, the sample has ${formatList(parts) || 'all'}.`;
+  const all = formatThousands(sumOf(groups.map(({ total }) => total)));
+  return `Of its ${all} records in the period, the sample has ${formatList(parts) || 'all'}.`;
 }

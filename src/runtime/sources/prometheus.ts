@@ -9,7 +9,7 @@ import type { Window } from '../../kernel/telemetry.ts';
 import type { Connection, OpenStore, Query } from './connection.ts';
 import { type Labels, literalPattern, matchersOf, scopesOfLabels, selectorOf } from './label-selectors.ts';
 import type { ConfigOf } from './sources-schema.ts';
-import { asStoreError, type Job, someOf, sumOf, unexpectedReply } from './store.ts';
+import { asStoreError, type Job, reportEarlyEnd, someOf, sumOf, unexpectedReply } from './store.ts';
 
 interface Reply<Data> {
   readonly status: string;
@@ -122,6 +122,7 @@ async function fetchMetrics(fetch: Fetch): Promise<void> {
     chosen.push(...family);
   }
   const lines: string[] = [];
+  const timesMs = new Set<number>();
   const done = new Set<Metric>();
   let reason = 'above the budget';
   const fetchBatch = async (batch: readonly Metric[]): Promise<void> => {
@@ -133,6 +134,7 @@ async function fetchMetrics(fetch: Fetch): Promise<void> {
       const { result } = (await get<Matrix>('query_range', query)) as Matrix;
       if (result.length < sumOf(batch.map(({ series }) => Math.floor(series[at] as number))))
         job.gap('series that it counts, but did not return');
+      for (const { values = [] } of result) for (const [time] of values) timesMs.add(1000 * time);
       return result.map((series) =>
         JSON.stringify({ status: 'success', data: { resultType: 'matrix', result: [series] } }),
       );
@@ -149,6 +151,7 @@ async function fetchMetrics(fetch: Fetch): Promise<void> {
       break;
     }
   await job.write((base) => `${base}.json`, lines, [lines.length, 'series']);
+  reportEarlyEnd(job, timesMs);
   const left = familiesOf(metrics, job.rankMetric)
     .flat()
     .filter((metric) => !done.has(metric));

@@ -78,6 +78,19 @@ export function splitWindow({ fromMs, untilMs }: Window, parts: number): Window[
   );
 }
 
+/** A collector may deliver this late, and chance leaves gaps in which fewer seconds with data were due. */
+const EARLY_END = { ms: 120_000, seconds: 10 };
+
+/** A store whose collector has stopped still answers, and its silence must not pass for a quiet time. */
+export function reportEarlyEnd({ period, gap }: Job, timesMs: Iterable<number>): void {
+  const seconds = new Set(Iterator.from(timesMs).map((ms) => Math.floor(ms / 1000)));
+  const lastMs = seconds.values().reduce((latest, second) => Math.max(latest, 1000 * second), period.fromMs);
+  const silentMs = period.untilMs - lastMs;
+  const due = Math.min(seconds.size, (seconds.size * silentMs) / (lastMs - period.fromMs));
+  if (silentMs > EARLY_END.ms && due >= EARLY_END.seconds)
+    gap(`the time after ${clockOf(lastMs)} (it has nothing newer for this scope)`);
+}
+
 export function sumOf(values: readonly number[]): number {
   return values.reduce((sum, each) => sum + each, 0);
 }
