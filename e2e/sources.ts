@@ -19,6 +19,7 @@ import {
   startVictoriaLogs,
   victoriaLogs,
 } from './sources/log-stores.ts';
+import { send } from './sources/programs.ts';
 import type { RunningStore, StartStore, StoreContext } from './sources/running-store.ts';
 import { jaeger, prometheus, startJaeger } from './sources/signal-stores.ts';
 
@@ -49,6 +50,7 @@ export function sourceChecks(scratch: string): readonly Check[] {
         return `${await expectWhole(name, store, context)}; ${await expectFaultsShown(store, context)}`;
       }),
     })),
+    { name: 'sources: opensearch reports the indices of another layout', run: inFolder(expectOtherLayoutsShown) },
     { name: 'sources: jaeger gives an even sample above the budget', run: inFolder(expectEvenTraces) },
     ...Object.entries({ victorialogs: startVictoriaLogs, opensearch: startOpenSearch }).map(([name, start]) => ({
       name: `sources: ten million records in ${name}`,
@@ -168,6 +170,22 @@ async function expectFaultsShown(store: RunningStore, context: StoreContext): Pr
   const { fetched } = (await fetchShop(context, { ...store.configAt(proxy.url), page_size: SMALL_PAGE })).result();
   expectThat(fetched === store.count, `after a single 429, it fetched ${fetched}`);
   return `${faults.length} faults are reported, and a single 429 is retried`;
+}
+
+async function expectOtherLayoutsShown(context: StoreContext): Promise<string> {
+  const { url, config, load } = await startOpenSearch(context);
+  await load(shopRecords({ period: context.period, requests: 300, failingOneIn: 2 }));
+  const time = new Date(context.period.sinceMs).toISOString();
+  await send(`${url}/logs-text`, { mappings: { properties: { namespace: { type: 'text' } } } }, { method: 'PUT' });
+  const documents = {
+    'logs-text': { '@timestamp': time, namespace: 'shop' },
+    'logs-vector': { timestamp: time, kubernetes: { pod_namespace: 'shop' } },
+    'logs-unrelated': { timestamp: time, host: 'shop' },
+  };
+  for (const [index, document] of Object.entries(documents)) await send(`${url}/${index}/_doc?refresh`, document);
+  const [gap = ''] = (await fetchShop(context, config)).result().gaps;
+  expectThat(gap.startsWith('the indices logs-text, logs-vector ('), `the gap is ${gap}`);
+  return gap;
 }
 
 async function expectEvenTraces(context: StoreContext): Promise<string> {

@@ -38,6 +38,8 @@ export interface FetchRequest {
   readonly asked: { readonly since?: string | undefined; readonly until?: string | undefined };
   /** Above the budget, a record belongs to the first stratum that it matches. The last one matches all. */
   readonly strata: readonly Stratum[];
+  /** Matches each record whose level field has a known value. */
+  readonly hasLevel: RecordCondition;
   /** Above the budget, the metrics with a lower rank are fetched first. */
   readonly rankMetric: (name: string) => number;
 }
@@ -112,6 +114,9 @@ export function wholeNameOf(name: string): string {
   const { index } = SAMPLE.exec(name) ?? {};
   return index === undefined ? name : name.slice(0, index) + name.slice(name.lastIndexOf('.'));
 }
+
+/** Ends the name of a sample if the store has counted the level of each record, so that it hides no error. */
+export const LEVELED_SAMPLE = '.leveled.jsonl';
 
 /** Marks the logs that begin late or end early because of a limit, and not because their process did. */
 export const TRUNCATED_LOG = '.truncated.log';

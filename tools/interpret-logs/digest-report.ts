@@ -198,7 +198,7 @@ function entryOf(row: JoinedRow, floods: readonly ErrorGroup[], analysis: Interp
     ...common,
     ...(head.isOngoing && { ongoing: true }),
     count: head.total,
-    ...basisOf([head, ...quotedOthersOf(row)]),
+    ...basisOf([head]),
     ...(head.variants > 1 && { variants: head.variants }),
     ...courseFields(head, head.total),
     nodes: namesOf(head.nodes),
@@ -270,6 +270,7 @@ function errorFields(
       level: other.level === head.level ? undefined : (levelOf(other) ?? ('none' as const)),
     }),
     count: other.total,
+    ...basisOf([other]),
     ...defined({
       last: timesOf(other, incident).last,
       excerpt: other.text === head.text ? undefined : quotes.withCauseOf(other.line, SHORT_LENGTH_MAX),

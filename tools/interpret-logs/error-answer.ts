@@ -53,7 +53,7 @@ export function linkedError(
 const NOUNS = { error: 'error', exception: 'exception', warn: 'warning', failure: 'message of failure' } as const;
 
 export function largestError(
-  { digest: { largest: group }, incident }: Interpretation,
+  { digest: { largest: group }, incident, measurements }: Interpretation,
   quotes: Quotes,
 ): QuotedError | undefined {
   if (group === undefined) return undefined;
@@ -61,7 +61,13 @@ export function largestError(
   const when = `${timesText(group)} ${describeTimes({ ...group, isOngoing: false }, incident)}`;
   // A crash has no time of its own, and continues the last record before it.
   const bound = group.level === 'exception' && group.count === 1 ? when.replace(' at ', ' at or after ') : when;
-  const sentence = text`The largest ${NOUNS[group.level]} is in ${nameIn(source ?? group.service)}, ${bound}${variantsOf(group)}: ${quoteLine(group.line, quotes)}.`;
+  // A request counts by its status, also if its line is a warning.
+  const grouped = measurements.groups.reduce((sum, { level, total }) => sum + (level === 'warn' ? total : 0), 0);
+  const apart =
+    group.level === 'warn' && measurements.warnings - grouped > group.total
+      ? 'Apart from requests and changes of state, the'
+      : 'The';
+  const sentence = text`${apart} largest ${NOUNS[group.level]} is in ${nameIn(source ?? group.service)}, ${bound}${variantsOf(group)}: ${quoteLine(group.line, quotes)}.`;
   return { sentence, line: group.line, onsetMs: group.trend === 'new' ? group.fromMs : undefined };
 }
 
@@ -144,6 +150,11 @@ export function describeStateChanges(
     const { trend, service, version, line } = row.change;
     if (version !== undefined)
       return [{ line, isDisruptive: true, clause: `${nameIn(service)} started version ${nameIn(version)}` }];
+    // The start of the new version already says that a replica was replaced.
+    const isDeployment = rows.some(
+      (each) => each.kind === 'change' && each.change.service === service && each.change.version !== undefined,
+    );
+    if (row.change.isReplacement === true && isDeployment) return [];
     const clause = trend === 'ended' ? `the log of ${nameOf(line)} ended` : `${nameOf(line)} fell silent`;
     return trend === 'ended' || trend === 'silent' ? [{ line, isDisruptive: false, clause }] : [];
   });

@@ -76,14 +76,34 @@ export function findKept(
   const alike = since === undefined && until === undefined ? kept[0] : kept.find((each) => isAskedAlike(each, request));
   if (query !== undefined && alike !== undefined) return alike;
   const { sinceMs, untilMs } = fetchPeriodOf(request, nowMs);
-  return kept.find(({ period, fetchedMs, stores }) =>
-    query === undefined
-      ? period.sinceMs === sinceMs &&
-        period.untilMs === untilMs &&
-        fetchedMs > untilMs + DELAY_MS &&
-        stores.every(({ gaps }) => gaps.length === 0)
-      : (since === undefined || sinceMs >= period.fromMs) &&
-        (since === undefined ? untilMs : sinceMs) < period.untilMs + Number(since === undefined) &&
-        (until === undefined || (untilMs > period.fromMs && untilMs <= period.untilMs + MINUTE_MS)),
-  );
+  const isFinal = ({ period, fetchedMs, stores }: FetchManifest): boolean =>
+    period.sinceMs === sinceMs &&
+    period.untilMs === untilMs &&
+    fetchedMs > untilMs + DELAY_MS &&
+    stores.every(({ gaps }) => gaps.length === 0);
+  const covers = ({ period, fetchedMs }: FetchManifest): boolean => {
+    const hasStart =
+      since === undefined ? untilMs > period.fromMs : sinceMs >= period.fromMs && sinceMs < period.untilMs;
+    // For a query, now is the time of its report.
+    const isLatest = fetchedMs - period.untilMs < MINUTE_MS;
+    return (
+      hasStart &&
+      (untilMs <= period.untilMs || (isLatest && (until === undefined || untilMs <= period.untilMs + MINUTE_MS)))
+    );
+  };
+  return kept.find(query === undefined ? isFinal : covers);
+}
+
+/** The nearest lines of a fetch may be far from a time that it does not have. */
+export function requireAround({ period }: FetchManifest, around = ''): void {
+  const ms = /^\d+[:-]\d/.test(around) ? parseTime(around, period) : undefined;
+  if (ms === undefined || (ms >= period.fromMs && ms <= period.untilMs)) return;
+  const [from, until] = [period.fromMs, period.untilMs].map((each) => formatTimestamp(each).slice(0, 19));
+  fail('input/invalid', {
+    message: 'the fetch does not have that time',
+    path: 'query.around',
+    received: JSON.stringify(around),
+    expected: `a time from ${from} to ${until}`,
+    nextStep: text`To fetch it, add ${arg('since')} and ${arg('until')} with a period around it.`,
+  });
 }

@@ -147,6 +147,18 @@ test('queries read the kept fetch, which is private and expires', async () => {
   expect(readdirSync(directory)).toEqual([]);
 });
 
+test('a query until now does not use a fetch of an earlier period', async () => {
+  await using store = await startTestServer(shop);
+  const { call: ask } = withStores({ logs: lokiAt(store) });
+  await ask({ ...SHOP, until: new Date(PERIOD.sinceMs + 60_000).toISOString() });
+  await expect(ask({ scope: SHOP.scope, query: { around: SHOP.until } })).rejects.toThrow(
+    'the fetch does not have that time',
+  );
+  expect((await ask({ scope: SHOP.scope, since: SHOP.since, query: COUNT })).rows).toEqual([
+    [totalsOf(shopRecords(SMALL), PERIOD).records],
+  ]);
+});
+
 describe('above the budget', () => {
   const fetchSample = async (options: ShopOptions, saveFolder?: string) => {
     await using store = await startTestServer(lokiStandIn({ team: entriesOf(options) }));
@@ -185,6 +197,23 @@ describe('above the budget', () => {
       count: truth.errors,
       basis: { count: 'estimate' },
     });
+  });
+
+  test('without level fields, the errors are no total, and a stack trace stays one record', async () => {
+    const labels = { namespace: 'shop', pod: 'api-0' };
+    const entries = Array.from({ length: 30_000 }, (_, at) => {
+      const ms = PERIOD.fromMs + 48 * at;
+      const head = (rest: string): string => `${new Date(ms).toISOString()} ${rest}`;
+      const fails = ms > PERIOD.sinceMs && at % 100 === 0;
+      const lines = fails
+        ? [head('ERROR no quote'), 'Traceback (most recent call last):', '  File "a.py", line 1', "KeyError: 'rates'"]
+        : [head(`INFO order ${at}`)];
+      return lines.map((line) => ({ ns: BigInt(ms) * 1_000_000n, labels, line }));
+    });
+    await using store = await startTestServer(lokiStandIn({ team: entries.flat() }));
+    const { totals } = await withStores({ logs: lokiAt(store, { max_megabytes: 0.5 }) }).call();
+    const errors = entries.filter(({ length }) => length > 1).length;
+    expect(totals).toMatchObject({ errors, estimates: expect.arrayContaining(['errors', 'warnings']) });
   });
 
   test('rare failures at a steady rate are no outage, although they fill the sample', async () => {

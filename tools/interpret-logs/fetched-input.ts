@@ -4,7 +4,7 @@ import * as z from 'zod';
 import type { LogContext } from '../../src/engines/logs/input/log-call.ts';
 import { fileNameOf } from '../../src/engines/logs/input/log-origins.ts';
 import { parseObject } from '../../src/engines/logs/syntax/fields.ts';
-import { rankMetric, STRATA } from '../../src/engines/logs/syntax/strata.ts';
+import { HAS_LEVEL, rankMetric, STRATA } from '../../src/engines/logs/syntax/strata.ts';
 import { readClock } from '../../src/kernel/budget.ts';
 import { formatTimestamp } from '../../src/kernel/calendar.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
@@ -14,7 +14,7 @@ import { TIME_LIMIT_MS_DEFAULT } from '../../src/kernel/limits.ts';
 import { type FetchManifest, type FetchPeriod, MANIFEST_FILE, type Scope } from '../../src/kernel/telemetry.ts';
 import { arg, text } from '../../src/kernel/text.ts';
 import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
-import { fetchPeriodOf, findKept, isAskedAlike } from './fetch-period.ts';
+import { fetchPeriodOf, findKept, isAskedAlike, requireAround } from './fetch-period.ts';
 import type { LogRequest } from './schema.ts';
 
 export interface FetchedInput {
@@ -55,11 +55,13 @@ export async function fetchScope(request: LogRequest, scope: Scope, context: Too
         asked,
         period: fetchPeriodOf(asked, nowMs),
         strata: STRATA,
+        hasLevel: HAS_LEVEL,
         rankMetric,
       },
     { limitMs: FETCH_SHARE * (budget.time?.limitMs ?? TIME_LIMIT_MS_DEFAULT), signal, progress },
   );
   readClock(budget);
+  requireAround(manifest, query?.around);
   const period = timesOf(isAskedAlike(manifest, asked) ? manifest.period : fetchPeriodOf(asked, nowMs));
   // A query without a period also reads the baseline.
   const selected =

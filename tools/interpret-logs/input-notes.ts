@@ -70,7 +70,7 @@ export function inputNotes(
         ];
   const notes = mergeAdditions(
     fetches.length === 0 ? undefined : notesOfReport(fetches),
-    limitNotes(analysis, sources),
+    limitNotes(analysis, sources, input.scope !== undefined),
     {
       conditions: [
         empty.length === 0
@@ -83,7 +83,8 @@ export function inputNotes(
     nameNotes(sources, situation),
     systemNotes(input, sources),
     // The notes of a fetch state its period.
-    input.scope !== undefined && (analysis.measurements.records > 0 || situation.fromMs === undefined)
+    input.scope !== undefined &&
+      (analysis.measurements.records > 0 || situation.fromMs === undefined || analysis.partial !== undefined)
       ? undefined
       : periodNotes(input, situation, analysis.measurements.records, sources.signals !== undefined),
     clockNotes(situation, analysis.situation),
@@ -126,12 +127,14 @@ function isMostlyUnread({ logs, unread, files, signals }: LogSources): boolean {
   );
 }
 
-function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources): Additions {
+function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources, isFetched: boolean): Additions {
   if (partial === undefined) return {};
   const limits = new Set([...truncated.values(), ...(partial.isInterrupted ? ['time limit'] : [])]);
   const remedy = limits.has('memory limit')
-    ? 'pass fewer or shorter files'
-    : text`raise ${arg('time_limit_ms')} or pass shorter files`;
+    ? isFetched
+      ? 'fetch a shorter period'
+      : 'pass fewer or shorter files'
+    : text`raise ${arg('time_limit_ms')} or ${isFetched ? 'fetch a shorter period' : 'pass shorter files'}`;
   const exceeded = [...(logs[0]?.rows.table.exceeded ?? [])].map(describeExceeded);
   return {
     conditions: [

@@ -60,7 +60,7 @@ test.each([
     'series that it counts, but did not return',
   ],
   ['opensearch', onPages((body) => body.replace('"timed_out":false', '"timed_out":true')), 'the search timed out'],
-  ['opensearch', onPages((body) => body.replace('"failed":0', '"failed":1')), '1 of 3 shards failed'],
+  ['opensearch', onPages((body) => body.replace('"successful":3', '"successful":2')), '1 of 3 shards failed'],
   [
     'opensearch',
     onPages(() => '{"responses":[{"error":{"reason":"no shard available"},"status":500}]}'),

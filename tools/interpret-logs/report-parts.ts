@@ -102,7 +102,7 @@ function digestItem(row: Row): PartItem {
     dominant && `most often ${dominant}`,
     ...also.map(
       (each) =>
-        `also ${plural(each.count, 'time')}${each.service ? ` in ${each.service}` : ''}${each.excerpt ? `: ${each.excerpt}` : ''}`,
+        `also ${each.basis ? 'about ' : ''}${plural(each.count, 'time')}${each.service ? ` in ${each.service}` : ''}${each.excerpt ? `: ${each.excerpt}` : ''}`,
     ),
   ];
   return { label: `${times} ${facts.join(', ')}`.trimStart(), lines: lines.flatMap((line) => line || []) };

@@ -3,6 +3,7 @@
 import { formatSpan } from '../../src/engines/logs/cluster/detectors/wording.ts';
 import type { Change } from '../../src/engines/logs/measure/change.ts';
 import { LIFETIME_TRENDS } from '../../src/engines/logs/measure/change.ts';
+import type { Share } from '../../src/engines/logs/measure/compare.ts';
 import type { Measurements } from '../../src/engines/logs/measure/measure.ts';
 import { isInPeriod, limitToPeriod } from '../../src/engines/logs/model/period.ts';
 import type { Span } from '../../src/engines/logs/model/time-index.ts';
@@ -65,7 +66,7 @@ function describeFailures(total: RequestTotal, incident: Incident, quotes: Quote
   if (count === total.of && count > 1 && total.basis === undefined)
     return `${formatThousands(count)} ${requests}, ${describeTimes({ ...total, isOngoing: false }, incident)}. It logged no other request.`;
   if (periods.length === 1 && worst.count === count)
-    return `${describePeriod(worst, incident)}, ${formatShare(worst)} ${requests} (otherwise ${formatShare(total.basis === undefined ? { count: 0, of: total.of - worst.of } : worst.baseline)})${where}.`;
+    return `${describePeriod(worst, incident)}, ${formatShare(worst)} ${requests} (otherwise ${describeRest(total, worst)})${where}.`;
   if (periods.length === 0)
     return `${formatShare(total)} ${requests}, ${describeTimes({ ...total, isOngoing: false }, incident)}${where}.`;
   const largest = periods.toSorted((a, b) => b.count - a.count).slice(0, PERIODS_MAX);
@@ -78,6 +79,12 @@ function describeFailures(total: RequestTotal, incident: Incident, quotes: Quote
       : []),
   ];
   return `${formatShare(total)} ${requests}: ${parts.join('; ')}.`;
+}
+
+/** The requests outside a period that has all failures. */
+function describeRest(total: Share, period: Share): string {
+  if (total.basis?.of === 'minimum' || period.basis?.of === 'minimum') return 'none';
+  return formatShare({ count: 0, of: total.of - period.of, basis: total.basis });
 }
 
 const PREPOSITIONS: Readonly<Record<string, string>> = { route: 'on', source: 'on', version: 'with version' };
@@ -139,8 +146,11 @@ export function describeFurther(incidents: readonly Span[], incident: Pick<Incid
 export function describeTotals({ measurements, incident, digest, partial }: Analysis): string {
   const { records, errors, warnings, services, requests, estimates, table } = measurements;
   if (records === 0) return 'No record was analyzed.';
-  const count = (number: number, noun: string): string =>
-    `${estimates.some((name) => name === `${noun}s`) ? 'about ' : ''}${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
+  const count = (number: number, noun: string): string => {
+    const isEstimate = estimates.some((name) => name === `${noun}s`);
+    if (isEstimate && number === 0) return `no ${noun} in the sample`;
+    return `${isEstimate ? 'about ' : ''}${formatThousands(number)} ${noun}${number === 1 ? '' : 's'}`;
+  };
   const { fromMs = 0, untilMs = 0, period, logs, writers } = incident;
   const span = limitToPeriod(period, { fromMs, untilMs });
   // The logs of a partial result end at different times.

@@ -434,3 +434,18 @@ test("the name of Spring Boot's thread splits no warning", async () => {
   );
   expect((await report({ 'shop.log': log })).digest).toMatchObject([{ count: 6 }]);
 });
+
+test('many quick refusals do not make the earlier successes slow', async () => {
+  const log = linesOf(2400, (n) => {
+    const isRefused = n > 400 && n % 8 !== 0;
+    return `${at(n / 4)} INFO request completed path=/geocode status=${isRefused ? 429 : 200} duration_ms=${isRefused ? 1 : 85 + (n % 20)}`;
+  });
+  const { digest = [] } = await report({ 'proxy.log': log });
+  expect(digest.map(({ trend }) => trend)).toEqual(['rejected']);
+});
+
+test('a rare warning that had its rate before the period is steady', async () => {
+  const log = linesOf(3600, (second) => `${at(second)} ${second % 150 === 0 ? 'WARN no idempotency key' : 'INFO ok'}`);
+  const { digest } = await call({ paths: [write({ 'api.log': log })], since: '08:50' });
+  expect(digest).toMatchObject([{ trend: 'steady', count: 4 }]);
+});

@@ -31,6 +31,7 @@ export interface ConnectionLimits {
 const IN_FLIGHT_MAX = 2;
 const ATTEMPTS_MAX = 4;
 const BACKOFF_MS = 250;
+const QUOTE_MAX = { read: 10_000, shown: 200 };
 const REDIRECTS_MAX = 3;
 const ERROR_BYTES_MAX = 65_536;
 /** A shorter secret, such as `admin`, is also an ordinary word of the logs. Errors never show even that. */
@@ -94,7 +95,12 @@ export class Connection {
       .replaceAll(/[\s\p{Cc}]+/gu, ' ')
       .replaceAll('"', "'")
       .trim();
-    return text && `"${maskedStart(text, 160)}"`;
+    // A store may repeat the query before it gives the reason.
+    const masked = maskedStart(text, QUOTE_MAX.read);
+    return (
+      text &&
+      `"${masked.length > QUOTE_MAX.shown ? `${masked.slice(0, QUOTE_MAX.shown / 2)}…${masked.slice(-QUOTE_MAX.shown / 2)}` : masked}"`
+    );
   }
 
   private scrub(text: string, lengthMin: number): string {
@@ -178,7 +184,7 @@ function waitMsOf({ headers, status }: Response): number {
 }
 
 const REPAIRS: Readonly<Record<number, string>> = {
-  400: 'Check selector, fields and page_size.',
+  400: "Check kind, the prefix in url, selector and page_size, and the store's own limits on a query.",
   401: 'Check the credential, and the tenant in headers.',
   403: 'Grant the rights that docs/operate/sources.md lists, and check the tenant.',
   404: 'Check kind, and that url is the base address of the API.',

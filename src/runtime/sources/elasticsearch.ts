@@ -9,7 +9,7 @@ import type { Connection, OpenStore } from './connection.ts';
 import { type Entry, fetchRecords, type LogStore, nanosOf, type Selection } from './log-records.ts';
 import { fieldNamesOf, type RecordField, scopeValuesOf } from './record-fields.ts';
 import type { ConfigOf } from './sources-schema.ts';
-import { StoreError, unexpectedReply } from './store.ts';
+import { StoreError, someOf, unexpectedReply } from './store.ts';
 
 type Config = ConfigOf<'elasticsearch' | 'opensearch'>;
 
@@ -21,7 +21,7 @@ interface Reply {
   readonly error?: object;
   readonly timed_out?: boolean;
   readonly terminated_early?: boolean;
-  readonly _shards?: { readonly failed: number; readonly total: number; readonly failures?: readonly object[] };
+  readonly _shards?: { readonly successful: number; readonly total: number; readonly failures?: readonly object[] };
   readonly _clusters?: { readonly total: number; readonly successful: number };
   readonly hits?: { readonly total?: { readonly value: number }; readonly hits?: readonly Hit[] };
   readonly aggregations?: Readonly<Record<string, { readonly buckets: readonly { readonly key: string }[] }>>;
@@ -53,7 +53,16 @@ const REPLY_PATHS = [
 ];
 
 export const openElasticsearch: OpenStore<Config> = (config, http) => ({
-  fetch: async (job) => fetchRecords((await Index.open(config, http)).storeOf(job.scope), job, http),
+  fetch: async (job) => {
+    const index = await Index.open(config, http);
+    const store = index.storeOf(job.scope);
+    const others = await index.findUnsearchable(job.scope, job.period);
+    if (others.length > 0)
+      job.gap(
+        `the indices ${someOf(others, 3)} (they lack the time field, or have the scope only as text, and need a store of their own)`,
+      );
+    await fetchRecords(store, job, http);
+  },
   scopes: async (window) => {
     const index = await Index.open(config, http);
     return { namespaces: await index.valuesOf(window, 'namespace'), services: await index.valuesOf(window, 'service') };
@@ -124,6 +133,30 @@ class Index {
     };
   }
 
+  /** Returns the indices that have records of the scope, but whose layout keeps them from every search. */
+  async findUnsearchable(scope: Scope, window: Window): Promise<string[]> {
+    const anyOf = (should: readonly object[]) => ({ bool: { should } });
+    const scoped = scopeValuesOf(scope);
+    const mentions = scoped.map(([field, values]) =>
+      anyOf(
+        values.map((query) => ({
+          multi_match: { query, fields: fieldNamesOf(this.config.fields, field), type: 'phrase', lenient: true },
+        })),
+      ),
+    );
+    const [range, ...selector] = this.filtersOf(window);
+    const undated = { bool: { must_not: { exists: { field: this.time } } } };
+    const onlyText = scoped.map(([field]) => ({
+      bool: { filter: range, must_not: this.keywordFilters(field, (name) => ({ exists: { field: name } })) },
+    }));
+    const { aggregations } = await this.search({
+      size: 0,
+      query: { bool: { filter: [...selector, ...mentions, anyOf([undated, ...onlyText])] } },
+      aggs: { indices: { terms: { field: '_index' } } },
+    });
+    return aggregations?.indices?.buckets.map(({ key }) => key) ?? [];
+  }
+
   async valuesOf(window: Window, field: RecordField): Promise<string[]> {
     // An aggregation fails on a field that is text in any index.
     const names = this.keywordsOf(field).flatMap(({ name, indices }) => (indices === undefined ? [name] : []));
@@ -163,13 +196,15 @@ class Index {
       );
   }
 
+  private keywordFilters(field: RecordField, filterOf: (name: string) => object): object[] {
+    return this.keywordsOf(field).map(({ name, indices }) => ({
+      bool: { filter: [filterOf(name), ...(indices === undefined ? [] : [{ terms: { _index: indices } }])] },
+    }));
+  }
+
   /** As text, `shop` would also match `shop-staging`. */
   private scopeFilter(field: RecordField, values: readonly string[]): object {
-    const should = this.keywordsOf(field).map(({ name, indices }) => ({
-      bool: {
-        filter: [{ terms: { [name]: values } }, ...(indices === undefined ? [] : [{ terms: { _index: indices } }])],
-      },
-    }));
+    const should = this.keywordFilters(field, (name) => ({ terms: { [name]: values } }));
     if (should.length > 0) return { bool: { should } };
     throw new StoreError(`the indices have no known keyword field for the ${field}`, `Name it in fields.${field}.`);
   }
@@ -201,8 +236,8 @@ class Index {
       const partial =
         reply.timed_out === true
           ? 'the search timed out'
-          : (shards?.failed ?? 0) > 0
-            ? `${shards?.failed} of ${shards?.total} shards failed`
+          : shards !== undefined && shards.successful < shards.total
+            ? `${shards.total - shards.successful} of ${shards.total} shards failed or are unavailable`
             : clusters !== undefined && clusters.successful < clusters.total && 'a remote cluster did not answer';
       if (partial) throw new StoreError(partial, 'Check the health of the cluster.');
       return reply;

@@ -6,7 +6,7 @@
 
 import { formatList } from '../../kernel/format.ts';
 import { formatThousands } from '../../kernel/format-time.ts';
-import { type RecordCondition, type Stratum, sampleName, type Window } from '../../kernel/telemetry.ts';
+import { LEVELED_SAMPLE, type RecordCondition, type Stratum, sampleName, type Window } from '../../kernel/telemetry.ts';
 import type { Connection } from './connection.ts';
 import { asStoreError, clockOf, type Job, reportEarlyEnd, splitWindow, sumOf } from './store.ts';
 
@@ -50,6 +50,7 @@ interface Plan {
   readonly strata: readonly Pick<Stratum, 'name' | 'description' | 'condition'>[];
   readonly rates: readonly number[];
   readonly slices: readonly Slice[];
+  readonly isLeveled?: boolean;
 }
 
 export async function fetchRecords(store: LogStore, job: Job, http: Connection): Promise<void> {
@@ -82,11 +83,22 @@ export async function fetchRecords(store: LogStore, job: Job, http: Connection):
   );
   for (const { name, isBaseline, entries, total } of sampled)
     await writeEntries(job, entries, (base) =>
-      sampleName(base, entries.length, total, `${isBaseline ? 'baseline-' : ''}${name}.jsonl`),
+      sampleName(
+        base,
+        entries.length,
+        total,
+        `${isBaseline ? 'baseline-' : ''}${name}${plan.isLeveled ? LEVELED_SAMPLE : '.jsonl'}`,
+      ),
     );
   const missing = sumOf(groups.map(missingFrom));
   if (missing > 0) job.gap(`${formatThousands(missing)} records that it counts, but did not return`);
-  if (sampled.length > 0) job.sampled(describeSample(groups.filter(({ isBaseline }) => !isBaseline)));
+  if (sampled.length > 0)
+    job.sampled(
+      describeSample(
+        groups.filter(({ isBaseline }) => !isBaseline),
+        Math.max(job.period.sinceMs, fetched.at(-1)?.slice.fromMs ?? 0),
+      ),
+    );
   reportEarlyEnd(
     job,
     groups.flatMap(({ entries }) => entries.map(({ timeMs }) => timeMs)),
@@ -116,7 +128,7 @@ function selectionOf(strata: Plan['strata'], at: number): Selection {
   return { match: strata[at]?.condition, exclude: strata.slice(0, at).flatMap(({ condition }) => condition ?? []) };
 }
 
-async function planFetch(store: LogStore, { period, strata }: Job, http: Connection): Promise<Plan> {
+async function planFetch(store: LogStore, { period, strata, hasLevel }: Job, http: Connection): Promise<Plan> {
   const parts = [
     { fromMs: period.sinceMs, untilMs: period.untilMs, isBaseline: false },
     { fromMs: period.fromMs, untilMs: period.sinceMs, isBaseline: true },
@@ -141,7 +153,8 @@ async function planFetch(store: LogStore, { period, strata }: Job, http: Connect
   if (sumOf(all.needs) <= PLANNED_SHARE * http.bytesLeft) return { ...all, rates: [1] };
   const divided = await measure(strata);
   const priorities = strata.map(({ priority }) => priority);
-  return { ...divided, rates: ratesOf(divided.needs, priorities, PLANNED_SHARE * http.bytesLeft) };
+  const isLeveled = (await store.count(parts[0] as Window, { exclude: [hasLevel] })) === 0;
+  return { ...divided, isLeveled, rates: ratesOf(divided.needs, priorities, PLANNED_SHARE * http.bytesLeft) };
 }
 
 /** Records are often longer during an incident, so the busiest and the oldest window each give some. */
@@ -175,7 +188,7 @@ export function ratesOf(needs: readonly number[], priorities: readonly number[],
   return strata.map(({ rate }) => rate);
 }
 
-function describeSample(groups: readonly Group[]): string {
+function describeSample(groups: readonly Group[], sinceMs: number): string {
   // The first stratum has the errors. A later one needs no words if it is complete.
   const parts = groups
     .filter(({ rate, total }, at) => total > 0 && (rate > 1 || at === 0))
@@ -184,5 +197,5 @@ function describeSample(groups: readonly Group[]): string {
         `${rate === 1 ? 'all' : `${formatThousands(entries.length)} of`} ${formatThousands(total)} ${description}`,
     );
   const all = formatThousands(sumOf(groups.map(({ total }) => total)));
-  return `Of its ${all} records in the period, the sample has ${formatList(parts) || 'all'}.`;
+  return `Of its ${all} records from ${clockOf(sinceMs)} on, the sample has ${formatList(parts) || 'all'}.`;
 }

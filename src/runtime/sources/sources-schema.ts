@@ -61,6 +61,7 @@ const recordFields = {
   level: names.optional().describe('Those that hold the level.'),
   status: names.optional().describe('Those that hold the HTTP status.'),
 };
+const documentFields = { ...recordFields, message: names.optional().describe('Those that hold the message.') };
 const fieldsOf = <Shape extends z.ZodRawShape>(shape: Shape) =>
   z.strictObject(shape).optional().describe('Replaces the names that common collectors use.');
 const matchers = text.optional().describe('Label matchers that every query gets, such as cluster="prod".');
@@ -70,8 +71,7 @@ const search = {
   index: text.describe('Indices, aliases or data streams, such as logs-*.'),
   selector: text.optional().describe('A query string that every search gets, such as cluster:prod.'),
   fields: fieldsOf({
-    ...recordFields,
-    message: names.optional().describe('Those that hold the message.'),
+    ...documentFields,
     time: text.optional().describe('The field with the time; default @timestamp.'),
   }),
 };
@@ -91,7 +91,7 @@ const sourceSchema = z.discriminatedUnion('kind', [
     kind: z.literal('victorialogs'),
     ...http,
     selector: text.optional().describe('A LogsQL filter that every query gets, such as cluster:=prod.'),
-    fields: fieldsOf(recordFields),
+    fields: fieldsOf(documentFields),
   }),
   z.strictObject({
     kind: z.literal('jaeger'),

@@ -14,8 +14,8 @@ const SCOPES_MAX = 200;
 
 export const openVictoriaLogs: OpenStore<ConfigOf<'victorialogs'>> = ({ selector, fields }, http) => {
   const run = ({ fromMs, untilMs }: Window, filters: readonly string[], pipes: string): Promise<[string, Row][]> => {
-    const all = [`_time:[${isoOf(fromMs)}, ${isoOf(untilMs)})`, ...(selector ? [`(${selector})`] : []), ...filters];
-    const query = { query: `${all.join(' ')} | ${pipes}`, allow_partial_response: 0 };
+    const all = [`_time:[${isoOf(fromMs)}, ${isoOf(untilMs)})`, ...filters];
+    const query = { query: `${all.join(' ')} | ${pipes}`, extra_filters: selector, allow_partial_response: 0 };
     const parse = (line: string): [string, Row] => {
       // An error after the first rows is appended to them.
       if (!/^\{.*\}$/s.test(line))
@@ -28,10 +28,14 @@ export const openVictoriaLogs: OpenStore<ConfigOf<'victorialogs'>> = ({ selector
     `(${fieldNamesOf(fields, field)
       .map((name) => `${quoted(name)}:in(${values.map(quoted).join(',')})`)
       .join(' OR ')})`;
-  const filterOf = (condition: RecordCondition): string =>
-    'field' in condition
-      ? hasValue(condition.field, condition.values)
-      : `(${[`contains_any(${condition.words.map(quoted).join(',')})`, ...(condition.wordParts ?? []).map((part) => `*${part}*`)].join(' OR ')})`;
+  const filterOf = (condition: RecordCondition): string => {
+    if ('field' in condition) return hasValue(condition.field, condition.values);
+    const tests = [
+      `contains_any(${condition.words.map(quoted).join(',')})`,
+      ...(condition.wordParts ?? []).map((part) => `*${part}*`),
+    ];
+    return `(${['_msg', ...fieldNamesOf(fields, 'message')].map((name) => `${quoted(name)}:(${tests.join(' OR ')})`).join(' OR ')})`;
+  };
 
   const storeOf = (scope: Scope): LogStore => {
     const filtersOf = ({ match, exclude = [] }: Selection): string[] => [
@@ -49,7 +53,12 @@ export const openVictoriaLogs: OpenStore<ConfigOf<'victorialogs'>> = ({ selector
       read: async (window, { oneIn = 1, limit, ...selection }) => {
         const pipes = [oneIn > 1 && `sample ${oneIn}`, limit && `limit ${limit}`, 'delete _stream, _stream_id'];
         const rows = await run(window, filtersOf(selection), pipes.filter(Boolean).join(' | '));
-        return rows.map(([text, { _time: time = '' }]) => ({ timeMs: Date.parse(time), nanos: nanosOf(time), text }));
+        return rows.map(([text, { _msg: message = '', ...row }]) => ({
+          timeMs: Date.parse(row._time ?? ''),
+          nanos: nanosOf(row._time),
+          // The store's placeholder would hide the field that has the message.
+          text: message.startsWith('missing _msg field') ? JSON.stringify(row) : text,
+        }));
       },
     };
   };

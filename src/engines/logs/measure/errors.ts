@@ -88,6 +88,7 @@ export function countRecords(table: RecordTable): RecordTotals {
   const stateChanges: LoggedChange[] = [];
   const members = table.services.map(() => new Set<number>());
   const identify = createIdentifier(table);
+  const joined = new Map<Identity, Identity>();
   let isCounted = false;
   const groups = sortLines<Identity>(
     table,
@@ -113,21 +114,25 @@ export function countRecords(table: RecordTable): RecordTotals {
       });
       isCounted = true;
     },
-    joinVariants,
+    (counts) => {
+      const sets = joinVariants(counts);
+      for (const set of sets) for (const each of set) joined.set(each, set[0] as Identity);
+      return sets;
+    },
   );
   stateChanges.sort((a, b) => a.line.timeMs - b.line.timeMs);
   const starts = stateChanges.filter(({ kind, subject }) => kind.startsWith('start') && subject === '');
   const lastStartsMs = new Map(starts.map(({ service, line }) => [service, line.timeMs]));
   const membersOf = new Map(table.services.map((name, service) => [name, [...(members[service] ?? [])]]));
   if (table.weightMax > 1) for (const name of COUNTED) totals[name] = weighted[name].value;
-  const isNew = createNoveltyTest(table);
+  const earlier = countEarlier(table, identify, joined);
   return {
     ...totals,
     estimates: COUNTED.filter((name) => !weighted[name].isTotal(table)),
     services: members.filter(({ size }) => size > 0).length,
     groups: [...groups].map(([identity, lines]) => {
       const found = groupOf(identity, lines, membersOf.get(identity.service) ?? [], table);
-      const group = found.trend !== 'new' && isNew(found) ? { ...found, trend: 'new' as const } : found;
+      const group = { ...found, trend: trendOf(found, earlier.get(identity) ?? 0, table) };
       // A later start may have ended the error.
       return (lastStartsMs.get(group.service) ?? 0) > group.untilMs ? { ...group, isOngoing: false } : group;
     }),
@@ -135,25 +140,38 @@ export function countRecords(table: RecordTable): RecordTotals {
   };
 }
 
-const EXPECTED_BEFORE_MIN = 10;
-
-/** An error that fills the selected period is still new if its service never logged it in a long time before. */
-function createNoveltyTest(table: RecordTable): (group: ErrorGroup) => boolean {
+/** Counts the records of each error before the selected period. `joined` has the first variant of each. */
+function countEarlier(
+  table: RecordTable,
+  identify: (record: WholeRecord) => Identity | undefined,
+  joined: ReadonlyMap<Identity, Identity>,
+): ReadonlyMap<Identity, number> {
   const { period } = table.incident;
-  if (period === undefined || period.isDaily === true) return () => false;
-  const earlier = table.services.map(() => new Set<LineTemplate>());
-  table.scan(({ service, template }) => void earlier[service]?.add(template), {
-    fromMs: Number.NEGATIVE_INFINITY,
-    untilMs: period.fromMs - EDGE_MS,
-  });
-  return ({ service, templates, count, fromMs, untilMs }) => {
-    const at = table.services.indexOf(service);
-    const beforeMs = period.fromMs - (table.spanOfService[at]?.fromMs ?? period.fromMs);
-    return (
-      count * beforeMs >= EXPECTED_BEFORE_MIN * (untilMs - fromMs) &&
-      templates.isDisjointFrom(earlier[at] as Set<LineTemplate>)
-    );
+  const counts = new Map<Identity, number>();
+  const count = (record: WholeRecord): void => {
+    const own = identify(record);
+    const identity = own && (joined.get(own) ?? own);
+    if (identity !== undefined) counts.set(identity, (counts.get(identity) ?? 0) + 1);
   };
+  if (period !== undefined && period.isDaily !== true)
+    scanRecords(table, count, { fromMs: Number.NEGATIVE_INFINITY, untilMs: period.fromMs - EDGE_MS });
+  return counts;
+}
+
+const EARLIER = { expectedMin: 10, countMin: 3, ratioMax: 3 };
+
+/** The time before a selected period shows whether an error began with it, or has had the same rate all along. */
+function trendOf(
+  { service, trend, count }: ErrorGroup,
+  earlier: number,
+  { incident, services, spanOfService }: RecordTable,
+): ErrorGroup['trend'] {
+  const { period } = incident;
+  const span = spanOfService[services.indexOf(service)];
+  if (period === undefined || period.isDaily === true || span === undefined) return trend;
+  const expected = (count * (period.fromMs - span.fromMs)) / (Math.min(period.untilMs, span.untilMs) - period.fromMs);
+  if (earlier === 0) return expected >= EARLIER.expectedMin ? 'new' : trend;
+  return trend === 'new' && earlier >= EARLIER.countMin && expected < EARLIER.ratioMax * earlier ? 'steady' : trend;
 }
 
 /** Returns one object for all records of an error, and undefined for a record that reports none. */

@@ -2,7 +2,7 @@
  * Scales the counts of a sample to the whole logs. Changes are still found among the records as they are: each kind of record
  * has one rate throughout, so a sample keeps the ratio between two periods, and scaled counts would overstate significance.
  */
-import { weightOfFile } from '../../../kernel/telemetry.ts';
+import { LEVELED_SAMPLE, weightOfFile } from '../../../kernel/telemetry.ts';
 import type { RecordTable } from '../table/record-table.ts';
 import type { Share } from './compare.ts';
 
@@ -40,11 +40,18 @@ export class WeightedCount {
     return Math.round(this.byWeight.entries().reduce((sum, [weight, count]) => sum + weight * count, 0));
   }
 
-  /** The store has counted each sampled file, so a count that has all or none of its lines is a total. */
+  /**
+   * The store has counted the records of each sampled file, so a count that has all or none of its lines is a total. For a
+   * level, none is a total only if the store has counted the levels too.
+   */
   isTotal({ incident }: RecordTable): boolean {
-    const parts = incident.logs.flatMap((log) => log.parts);
-    const linesOf = (weight: number): number =>
-      parts.reduce((sum, { name, lines }) => sum + (weightOfFile(name) === weight ? lines : 0), 0);
-    return this.byWeight.entries().every(([weight, count]) => weight === 1 || count === linesOf(weight));
+    const samples = incident.logs.flatMap(({ parts }) => parts).filter(({ name }) => weightOfFile(name) > 1);
+    return Map.groupBy(samples, ({ name }) => weightOfFile(name))
+      .entries()
+      .every(([weight, parts]) => {
+        const count = this.byWeight.get(weight) ?? 0;
+        if (count > 0) return count === parts.reduce((sum, { lines }) => sum + lines, 0);
+        return parts.every(({ name }) => name.endsWith(LEVELED_SAMPLE));
+      });
   }
 }

@@ -27,8 +27,12 @@ interface OpenRecord extends WholeRecord {
 const CACHED_MAX = 10_000;
 
 /** The lines of several writers may alternate, so each writer has its own open record. */
-export function scanRecords(table: RecordTable, visit: (record: WholeRecord) => void): void {
-  const { writers, period, fromMs, untilMs = 0 } = table.incident;
+export function scanRecords(
+  table: RecordTable,
+  visit: (record: WholeRecord) => void,
+  period = table.incident.period,
+): void {
+  const { writers, fromMs, untilMs = 0 } = table.incident;
   // A period that excludes no dated record keeps the undated ones too.
   const isWhole =
     fromMs === undefined ||
@@ -50,7 +54,11 @@ export function scanRecords(table: RecordTable, visit: (record: WholeRecord) => 
     ({ template, position, timeMs, node, service, route, isContinuation }) => {
       const record = open[node] as OpenRecord;
       if (isContinuation) {
-        const isKept = record.isOpen && ++record.lines <= RECORD_LINES_MAX;
+        // A line that only some of these records have in a sample must not tell them apart.
+        const isKept =
+          record.isOpen &&
+          ++record.lines <= RECORD_LINES_MAX &&
+          table.weightAt(position) <= table.weightAt(record.position);
         if (isKept && template.role !== 'blank' && !isFrame(template.text)) record.further.push(template);
         return;
       }

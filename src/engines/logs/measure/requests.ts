@@ -53,7 +53,8 @@ export function collectRequests(table: RecordTable): Requests {
       const { service, route } = record;
       const durationMs = lengthOf(record);
       counts[service] = (counts[service] as number) + 1;
-      if (durationMs < 0) return;
+      // A refusal is quick, and many of them would make the successes look slow.
+      if (durationMs < 0 || record.status >= 400) return;
       const byRoute = histograms[service] as Map<string, DurationHistogram>;
       if (!byRoute.has(route)) byRoute.set(route, new DurationHistogram());
       byRoute.get(route)?.add(durationMs);

@@ -1,5 +1,6 @@
 /** The kinds of records that a store can select without parsing them, and the order in which metrics matter. */
-import type { Stratum } from '../../../kernel/telemetry.ts';
+
+import type { RecordCondition, Stratum } from '../../../kernel/telemetry.ts';
 import { meaningOfMetric } from './conventions.ts';
 import { levelValuesOf } from './level.ts';
 
@@ -16,13 +17,13 @@ const STATUSES = Array.from({ length: 12 }, (_, at) => `${500 + at}`);
 export const STRATA: readonly Stratum[] = [
   {
     name: 'errors',
-    description: 'errors',
+    description: 'records with the level error',
     priority: 6,
     condition: { field: 'level', values: inEachCase(levelValuesOf('error', 'fatal')) },
   },
   {
     name: 'warnings',
-    description: 'warnings',
+    description: 'records with the level warn',
     priority: 2,
     condition: { field: 'level', values: inEachCase(levelValuesOf('warn')) },
   },
@@ -65,6 +66,11 @@ export const STRATA: readonly Stratum[] = [
   },
   { name: 'others', description: 'other records', priority: 3 },
 ];
+
+export const HAS_LEVEL: RecordCondition = {
+  field: 'level',
+  values: inEachCase(levelValuesOf('debug', 'info', 'warn', 'error', 'fatal')),
+};
 
 /** The counters of requests and the states come first, and the metrics of a runtime or an agent last. */
 export function rankMetric(name: string): number {

@@ -2,6 +2,7 @@
 
 import type { TextFiles } from '../../../kernel/call-services.ts';
 import { FailureError } from '../../../kernel/failure.ts';
+import { weightOfFile } from '../../../kernel/telemetry.ts';
 import { asOneExport, joinExports } from '../decode/export-files.ts';
 import { EMPTY, inspectFile } from '../decode/inspect-file.ts';
 import { assignedRolesOf, failOnSlowPattern } from '../input/assigned-roles.ts';
@@ -178,8 +179,12 @@ function parseLog(listed: ListedLog, source: number, state: ReadState): ParsedLo
     if ('signals' in result && result.signals !== undefined) state.signalFiles.push(result.signals);
     return 'file' in result ? [result] : [];
   });
+  // A file of errors alone does not show the layout of a store's records, but its sparsest sample does.
+  const [sample] = inspected
+    .filter(({ file }) => weightOfFile(file.name) > 1)
+    .sort((a, b) => weightOfFile(b.file.name) - weightOfFile(a.file.name));
   const files = inspected.map(({ file }): LogFile => {
-    const layout: LineLayout = file.layout;
+    const layout: LineLayout = (sample?.file ?? file).layout;
     return { ...file, layout: { ...layout, zoneMs: layout.zoneMs ?? state.zoneOf(name) } };
   });
   const runStep = limitedSteps(files, source, state);
