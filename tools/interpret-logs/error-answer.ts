@@ -78,7 +78,11 @@ function variantsOf({ hasException, templates, variants }: ErrorGroup): string {
   return hasException && messages > 1 ? `, in ${messages} messages with one exception` : '';
 }
 
+/** Fewer records of a sample give no estimate. */
+const SAMPLED_MIN = 5;
+
 function timesText({ count, total }: ErrorGroup): string {
+  if (total > count && count < SAMPLED_MIN) return `${count === 1 ? 'once' : `${count} times`} in the sample`;
   return total === 1 ? 'once' : `${total > count ? 'about ' : ''}${formatThousands(total)} times`;
 }
 

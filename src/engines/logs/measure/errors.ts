@@ -128,7 +128,7 @@ export function countRecords(table: RecordTable): RecordTotals {
   const earlier = countEarlier(table, identify, joined);
   return {
     ...totals,
-    estimates: COUNTED.filter((name) => !weighted[name].isTotal(table)),
+    estimates: COUNTED.filter((name) => !weighted[name].isTotal(table, name !== 'records')),
     services: members.filter(({ size }) => size > 0).length,
     groups: [...groups].map(([identity, lines]) => {
       const found = groupOf(identity, lines, membersOf.get(identity.service) ?? [], table);

@@ -44,14 +44,14 @@ export class WeightedCount {
    * The store has counted the records of each sampled file, so a count that has all or none of its lines is a total. For a
    * level, none is a total only if the store has counted the levels too.
    */
-  isTotal({ incident }: RecordTable): boolean {
+  isTotal({ incident }: RecordTable, isOfLevel: boolean): boolean {
     const samples = incident.logs.flatMap(({ parts }) => parts).filter(({ name }) => weightOfFile(name) > 1);
     return Map.groupBy(samples, ({ name }) => weightOfFile(name))
       .entries()
       .every(([weight, parts]) => {
         const count = this.byWeight.get(weight) ?? 0;
         if (count > 0) return count === parts.reduce((sum, { lines }) => sum + lines, 0);
-        return parts.every(({ name }) => name.endsWith(LEVELED_SAMPLE));
+        return !isOfLevel || parts.every(({ name }) => name.endsWith(LEVELED_SAMPLE));
       });
   }
 }
