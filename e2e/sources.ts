@@ -47,6 +47,7 @@ export function sourceChecks(scratch: string): readonly Check[] {
       name: `sources: ${name} gives all its data in small pages, and no fault gives a complete result`,
       run: inFolder(async (context) => {
         const store = await start(context);
+        await expectOneService(store, context);
         return `${await expectWhole(name, store, context)}; ${await expectFaultsShown(store, context)}`;
       }),
     })),
@@ -79,10 +80,15 @@ async function runLogs({ folder }: StoreContext, flags: readonly string[], wrapp
   return { exitCode, output: stdout + stderr, report: exitCode === 2 ? undefined : (JSON.parse(stdout) as LogReport) };
 }
 
-async function fetchShop(context: StoreContext, config: object, wrapper?: readonly string[]): Promise<Fetched> {
+async function fetchShop(
+  context: StoreContext,
+  config: object,
+  wrapper?: readonly string[],
+  scope = ['--namespace', 'shop'],
+): Promise<Fetched> {
   const saved = mkdtempSync(join(context.folder, 'saved-'));
   writeFileSync(`${saved}.yaml`, JSON.stringify({ sources: { store: config } }));
-  const flags = ['--sources', `${saved}.yaml`, '--namespace', 'shop', '--save', saved, ...periodFlags(context.period)];
+  const flags = ['--sources', `${saved}.yaml`, ...scope, '--save', saved, ...periodFlags(context.period)];
   const run = await runLogs(context, flags, wrapper);
   const result = (): StoreResult => {
     expectThat(run.report !== undefined, run.output);
@@ -140,6 +146,26 @@ async function expectWhole(kind: string, store: RunningStore, context: StoreCont
     );
   if (process.env.RECORD === '1' && kind !== 'loki') writeRecording(kind, recording);
   return `${fetched} in ${requests} requests, with the report of the export`;
+}
+
+async function expectOneService(store: RunningStore, context: StoreContext): Promise<void> {
+  await using proxy = await startTestServer(store.handler);
+  const fetchService = (name: string) =>
+    fetchShop(context, store.configAt(proxy.url), [], ['--namespace', 'shop', '--service', name]);
+  const { report, result } = await fetchService('orders');
+  const isRight =
+    result().gaps.length === 0 && result().fetched !== '' && report?.digest?.some(({ trend }) => trend === 'failed');
+  expectThat(
+    isRight === true && !JSON.stringify(report).includes('pricing'),
+    `for one service: ${JSON.stringify(report)}`,
+  );
+  for (const name of ['order', '.*', 'orders") OR ("a', 'orders|pricing', '*']) {
+    const { output } = await fetchService(name);
+    expectThat(
+      output.includes('no store gave anything') && !output.includes('Not fetched'),
+      `for the service ${name}: ${output}`,
+    );
+  }
 }
 
 async function expectFaultsShown(store: RunningStore, context: StoreContext): Promise<string> {

@@ -12,7 +12,8 @@ import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import { assembleIncident, type Incident } from '../../src/engines/logs/table/timeline/incident.ts';
 import { type Budget, withTimeReserve } from '../../src/kernel/budget.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { isPartialFile } from '../../src/kernel/telemetry.ts';
+import { type FetchManifest, isPartialFile } from '../../src/kernel/telemetry.ts';
+import { hasGaps } from './fetch-notes.ts';
 import { periodOf } from './period.ts';
 import type { LogRequest } from './schema.ts';
 
@@ -31,18 +32,18 @@ export function analyzeSources(
   input: LogRequest,
   budget: Budget,
   onAssembled?: (incident: Incident) => void,
-  hasGaps = false,
+  fetches: readonly FetchManifest[] = [],
 ): Analysis {
   const ofLogs = analyzeLogs(sources, input, budget, onAssembled);
   const isPartial = sources.logs.some(({ parts }) => parts.some(({ name }) => isPartialFile(name)));
   const analysis = isPartial
     ? withSupportedFindings(ofLogs, sources, true)
-    : hasGaps
+    : hasGaps(fetches)
       ? withoutClearance(ofLogs)
       : ofLogs;
   const { signals } = sources;
   if (signals === undefined) return analysis;
-  const measured = measureSignals(signals, periodOf(input, signals));
+  const measured = measureSignals(signals, periodOf(input, signals), fetches[0]?.scope.services);
   // A change is no cause, but it rules out a healthy result.
   return {
     ...((measured.origin ?? measured.impact ?? measured.slowdown) === undefined &&

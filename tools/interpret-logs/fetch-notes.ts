@@ -19,6 +19,11 @@ export function notesOfReport(fetches: readonly FetchManifest[]): Additions {
     conditions: [
       ...describeGaps(stores),
       ...stores.map(({ name, sample }) => sample && `The store ${name} was sampled. ${sample}`),
+      ...fetches.map(({ scope: { services }, stores: own }) =>
+        services !== undefined && own.some(({ kind, fetched }) => kind === 'jaeger' && fetched !== '')
+          ? 'Other services have only the traces that pass through the selected ones.'
+          : '',
+      ),
       hasWeights(stores) ? 'A figure with "about" is scaled from that sample, which can miss a rare record.' : '',
     ],
     details: [

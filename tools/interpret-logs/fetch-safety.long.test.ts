@@ -1,7 +1,7 @@
 /** A caller chooses only values, a credential stays with its store, and a fetch is off without the operator's file. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { delimiter, join } from 'node:path';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { programEnvironment } from '../../src/runtime/processes/program-environment.ts';
 import { credentialIn, hideCredentials } from '../../src/runtime/sources/credential-variables.ts';
 import { readSourcesFile } from '../../src/runtime/sources/sources-file.ts';
@@ -77,6 +77,28 @@ test.each([
     false,
     false,
   ]);
+});
+
+test.each([
+  ['tokenFile', { tokenFile: 'secret' }],
+  ['a relative plugin', { exec: { command: './plugin.sh', provideClusterInfo: true } }],
+])('a kubeconfig with %s works as in kubectl', async (_, user) => {
+  await using store = await startTestServer(() => ({ status: 401 }));
+  const script = `#!/bin/sh\ncase $KUBERNETES_EXEC_INFO in *${store.url}*) echo '{"status":{"token":"${SECRET}"}}' ;; esac\n`;
+  writeFileSync(join(root, 'plugin.sh'), script, { mode: 0o700 });
+  const files = [user, { token: 'of a later file' }].map((each, at) => {
+    const clusters = [{ name: 'a', cluster: { server: store.url, 'insecure-skip-tls-verify': true } }];
+    const contexts = [{ name: 'a', context: { cluster: 'a', user: 'a' } }];
+    writeFileSync(
+      join(root, `config-${at}`),
+      JSON.stringify({ clusters, contexts, users: [{ name: 'a', user: each }] }),
+    );
+    return join(root, `config-${at}`);
+  });
+  vi.stubEnv('KUBECONFIG', [join(root, 'missing'), ...files].join(delimiter));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await expect(withStores({ cluster: { kind: 'kubernetes', context: 'a' } }).call()).rejects.toThrow('HTTP 401');
+  expect(store.requests[0]?.headers.authorization).toBe(`Bearer ${SECRET}`);
 });
 
 test('a redirect is followed only within the origin', async () => {

@@ -70,7 +70,7 @@ export function handleInterpretLogs(
   fetches: readonly FetchManifest[] = [],
 ): AnsweredLogReport {
   const { sources, onAssembled } = loadSources(input, context);
-  const interpretation = analyzeSources(sources, input, context.budget, onAssembled, hasGaps(fetches));
+  const interpretation = analyzeSources(sources, input, context.budget, onAssembled, fetches);
   const { situation, incident, digest, signals } = interpretation;
   const { response_format: format, include } = input;
   const limits = LIMITS[format === 'detailed' ? 'detailed' : 'concise'];

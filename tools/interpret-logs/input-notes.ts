@@ -68,6 +68,10 @@ export function inputNotes(
             writers.filter(({ name, lastLine }) => name !== '' && lastLine === 0).map(({ name }) => name),
           ),
         ];
+  const isFetchedPeriod = fetches.some(
+    ({ period }) =>
+      period.sinceMs === Date.parse(input.since ?? '') && period.untilMs === Date.parse(input.until ?? ''),
+  );
   const notes = mergeAdditions(
     fetches.length === 0 ? undefined : notesOfReport(fetches),
     limitNotes(analysis, sources, input.scope !== undefined),
@@ -83,7 +87,7 @@ export function inputNotes(
     nameNotes(sources, situation),
     systemNotes(input, sources),
     // The notes of a fetch state its period.
-    input.scope !== undefined &&
+    isFetchedPeriod &&
       (analysis.measurements.records > 0 || situation.fromMs === undefined || analysis.partial !== undefined)
       ? undefined
       : periodNotes(input, situation, analysis.measurements.records, sources.signals !== undefined),

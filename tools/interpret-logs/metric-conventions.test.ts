@@ -383,3 +383,20 @@ test('a web page in place of an export is named as not analyzed', async () => {
   const { summary } = await call({ paths: [write({ 'metrics.json': metrics, 'traces.json': page })] });
   expect(summary).toMatch(/Not analyzed: traces\.json \(a web page/);
 });
+
+test('a firing alert is a state, and a pending one and a watchdog are none', async () => {
+  const alertOf = (alertname: string, alertstate: string, severity: string) => ({
+    metric: { __name__: 'ALERTS', alertname, alertstate, severity, service: 'api' },
+    values: Array.from({ length: 20 }, (_, at) => [1_800_000_000 + 15 * at, '1']),
+  });
+  const result = [
+    alertOf('DiskFull', 'firing', 'critical'),
+    alertOf('Slow', 'pending', 'warning'),
+    alertOf('Watchdog', 'firing', 'none'),
+  ];
+  const { summary, digest } = await call({
+    paths: [write({ 'alerts.json': JSON.stringify({ status: 'success', data: { resultType: 'matrix', result } }) })],
+  });
+  expect(summary).toContain('the alert DiskFull fired for api');
+  expect(digest).toMatchObject([{ trend: 'alert', service: 'api' }]);
+});

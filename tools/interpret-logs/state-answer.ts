@@ -56,6 +56,7 @@ function clauseOf(state: ObservedState, hasNamespaces: boolean): Text {
     node_condition: `the node ${nameIn(state.service)} ${head.reason === 'NotReady' ? 'was' : 'had'} ${nameIn(head.reason)}`,
     rollout: text`${service} rolled out ${head.reason}: ${quote(shorten(head.message, 2 * MESSAGE_LENGTH_MAX))}`,
     warning: text`${who} had the warning ${nameIn(head.reason)}${why}`,
+    alert: `the alert ${nameIn(head.reason)} fired${state.service && ` for ${service}`}`,
     none: '',
   };
   return clauses[trouble];

@@ -1,25 +1,14 @@
 /** The address, the credential and the TLS settings of a store. They come only from the operator's files and environment. */
-import { spawn } from 'node:child_process';
+
 import { readFileSync } from 'node:fs';
-import { Agent, type Dispatcher } from 'undici';
-import { maskedStart } from '../../kernel/credentials/mask.ts';
+import { Agent } from 'undici';
 import { decodeText } from '../files/text-decoder.ts';
 import { credentialIn } from './credential-variables.ts';
-import type { ConfigOf, HttpConfig, SourceConfig } from './sources-schema.ts';
-import { StoreError, someOf } from './store.ts';
-
-export interface Access {
-  readonly url: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly dispatcher: Dispatcher;
-  /** Each form in which a reply could repeat the credential. */
-  readonly secrets: readonly string[];
-  /** The namespace of a kubeconfig's context. */
-  readonly namespace?: string | undefined;
-}
+import type { HttpConfig, SourceConfig } from './sources-schema.ts';
+import { type Access, StoreError } from './store.ts';
 
 export async function accessOf(config: SourceConfig, signal: AbortSignal): Promise<Access> {
-  if (config.kind === 'kubernetes') return clusterAccess(config, signal);
+  if (config.kind === 'kubernetes') return (await import('./kubeconfig.ts')).clusterAccess(config, signal);
   const [ca, cert, key] = (['ca', 'cert', 'key'] as const).map(
     (name) => config[name] && readSetting(name, config[name]),
   );
@@ -61,54 +50,4 @@ function readSetting(setting: string, path: string): string {
       'Correct its path. A relative path starts at the folder of the sources file.',
     );
   }
-}
-
-const IN_CLUSTER = 'in-cluster';
-
-/** The official client reads the kubeconfig, and runs its credential plugin. */
-async function clusterAccess({ context, kubeconfig }: ConfigOf<'kubernetes'>, signal: AbortSignal): Promise<Access> {
-  const { KubeConfig } = await import('@kubernetes/client-node/dist/config.js');
-  const config = new KubeConfig();
-  // A plugin that waits for a login must end with the fetch.
-  Object.assign(Reflect.get(config, 'execAuth'), {
-    execFn: (command: string, words: string[], options: object) =>
-      spawn(command, words, { ...options, signal, stdio: ['ignore', 'pipe', 'pipe'] }),
-  });
-  try {
-    if (context === IN_CLUSTER) config.loadFromCluster();
-    else if (kubeconfig === undefined) config.loadFromDefault();
-    else config.loadFromFile(kubeconfig);
-  } catch (error) {
-    // The message of a syntax error quotes the file, with its keys.
-    const reason = (error as NodeJS.ErrnoException).code ?? 'it is not valid';
-    throw new StoreError(`the kubeconfig cannot be read (${reason})`, 'Check it with kubectl config get-contexts.');
-  }
-  if (context !== IN_CLUSTER) config.setCurrentContext(context);
-  const cluster = config.getCurrentCluster();
-  if (cluster === null) {
-    const others = config.getContexts().flatMap(({ name }) => (name === 'loaded-context' ? [] : [name]));
-    throw new StoreError(`the kubeconfig has no context ${context}`, `Its contexts are: ${someOf(others) || 'none'}.`);
-  }
-  const headers: Record<string, string> = {};
-  let dispatcher: Dispatcher | undefined;
-  const request = {
-    setHeaderParam: (name: string, value: string) => Object.assign(headers, { [name]: value }),
-    setDispatcher: (chosen: Dispatcher) => (dispatcher = chosen),
-  };
-  await config.applySecurityAuthentication(request as never).catch((error: Error) => {
-    signal.throwIfAborted();
-    // A syntax error quotes the output of the plugin.
-    const reason = error instanceof SyntaxError ? 'its plugin printed no credential' : maskedStart(error.message, 200);
-    throw new StoreError(
-      `the context gives no credential: ${reason.trim()}`,
-      `Log in, until kubectl --context ${context} get pods works.`,
-    );
-  });
-  return {
-    url: cluster.server,
-    headers,
-    dispatcher: dispatcher ?? new Agent(),
-    secrets: (headers.Authorization ?? '').split(' ').slice(1),
-    namespace: config.getContextObject(config.getCurrentContext())?.namespace?.trim(),
-  };
 }

@@ -4,8 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import { fetch, type Response } from 'undici';
 import { maskedStart } from '../../kernel/credentials/mask.ts';
-import type { Access } from './access.ts';
-import { type Store, StoreError, unexpectedReply } from './store.ts';
+import { type Access, type Store, StoreError, unexpectedReply } from './store.ts';
 
 export type OpenStore<Config> = (config: Config, http: Connection) => Store;
 
@@ -188,6 +187,7 @@ const REPAIRS: Readonly<Record<number, string>> = {
   401: 'Check the credential, and the tenant in headers.',
   403: 'Grant the rights that docs/operate/sources.md lists, and check the tenant.',
   404: 'Check kind, and that url is the base address of the API.',
+  422: "Choose a shorter period or fewer services, or raise the store's limit on a query.",
   429: 'Try again later, or raise the rate limit of this credential.',
 };
 

@@ -7,7 +7,7 @@
 import type { RecordCondition, Scope, Window } from '../../kernel/telemetry.ts';
 import type { Connection, OpenStore } from './connection.ts';
 import { type Entry, fetchRecords, type LogStore, nanosOf, type Selection } from './log-records.ts';
-import { fieldNamesOf, type RecordField, scopeValuesOf } from './record-fields.ts';
+import { fieldNamesOf, podPatternOf, type RecordField, scopeValuesOf } from './record-fields.ts';
 import type { ConfigOf } from './sources-schema.ts';
 import { StoreError, someOf, unexpectedReply } from './store.ts';
 
@@ -79,7 +79,7 @@ class Index {
   static async open(config: Config, http: Connection): Promise<Index> {
     const { index, fields } = config;
     const time = fields?.time ?? '@timestamp';
-    const names = (['namespace', 'service', 'level', 'status', 'message'] as const).flatMap((field) =>
+    const names = (['namespace', 'service', 'pod', 'level', 'status', 'message'] as const).flatMap((field) =>
       fieldNamesOf(fields, field),
     );
     const reply = await http.json<{ indices: readonly string[]; fields: Capabilities }>(
@@ -204,7 +204,11 @@ class Index {
 
   /** As text, `shop` would also match `shop-staging`. */
   private scopeFilter(field: RecordField, values: readonly string[]): object {
-    const should = this.keywordFilters(field, (name) => ({ terms: { [name]: values } }));
+    const pods = field === 'service' ? podPatternOf(values) : undefined;
+    const should = [
+      ...this.keywordFilters(field, (name) => ({ terms: { [name]: values } })),
+      ...(pods === undefined ? [] : this.keywordFilters('pod', (name) => ({ regexp: { [name]: pods } }))),
+    ];
     if (should.length > 0) return { bool: { should } };
     throw new StoreError(`the indices have no known keyword field for the ${field}`, `Name it in fields.${field}.`);
   }

@@ -5,7 +5,6 @@
  */
 
 import pLimit from 'p-limit';
-import { plural } from '../../kernel/format.ts';
 import { formatThousands } from '../../kernel/format-time.ts';
 import { sampleName, type Window } from '../../kernel/telemetry.ts';
 import type { Connection, OpenStore } from './connection.ts';
@@ -70,6 +69,7 @@ class Search {
   readonly namespaceKeys: readonly string[];
   /** Jaeger 2.12 adjusts the traces of its memory storage in place, so two searches that return one trace can corrupt it. */
   private readonly oneAtATime = pLimit(1);
+  private ignoresAttributes = false;
 
   constructor(config: Config, http: Connection) {
     this.config = config;
@@ -108,6 +108,27 @@ class Search {
       if (error instanceof StoreError && error.status === 404 && /no traces/i.test(error.message)) return [];
       throw error;
     }
+  }
+
+  async hasAttribute(service: string, window: Window, key: string, value: string): Promise<boolean> {
+    if (!this.ignoresAttributes) {
+      const [trace] = await this.page(service, window, 1, { [key]: value });
+      if (trace === undefined || trace.parts.some(({ namespaces }) => namespaces.includes(value)))
+        return trace !== undefined;
+      this.ignoresAttributes = true;
+    }
+    // A release that ignores them still has the older API, which does not.
+    const query = {
+      service,
+      start: 1000 * window.fromMs,
+      end: 1000 * window.untilMs,
+      limit: 1,
+      tags: JSON.stringify({ [key]: value }),
+    };
+    const { data } = await this.oneAtATime(() =>
+      this.http.json<{ data: readonly object[] | null }>('/api/traces', query),
+    );
+    return (data?.length ?? 0) > 0;
   }
 
   /** Yields pages that together have each trace at least once. */
@@ -188,32 +209,24 @@ async function findServices(
   if (named !== undefined) return active;
   const namespacesOf = (service: string, traces: readonly Trace[]): string[] =>
     traces.flatMap(({ parts }) => parts.flatMap((part) => (part.service === service ? part.namespaces : [])));
-  const placed = await Promise.all(
-    active.map(async (probe) => {
-      const { service, traces } = probe;
-      const own = namespacesOf(
-        service,
-        active.flatMap((each) => each.traces),
-      );
-      if (own.length === 0) return 'unknown';
-      if (own.includes(namespace as string)) return 'inside';
-      if (traces.length < FULL_SHARE * PROBE_TRACES) return 'outside';
-      const filtered = await Promise.all(
-        search.namespaceKeys.map((key) => search.page(service, period, 1, { [key]: namespace })),
-      );
-      if (namespacesOf(service, filtered.flat()).includes(namespace as string)) return 'inside';
-      return filtered.flat().length === 0 ? 'outside' : 'probably outside';
-    }),
-  );
-  const [unknown, others] = ['unknown', 'probably outside'].map((place) =>
-    active.filter((_, at) => placed[at] === place).map(({ service }) => service),
-  ) as [string[], string[]];
+  const placeOf = async ({ service, traces }: Probe): Promise<'inside' | 'outside' | 'unknown'> => {
+    const own = namespacesOf(
+      service,
+      active.flatMap((each) => each.traces),
+    );
+    if (own.length === 0) return 'unknown';
+    if (own.includes(namespace as string)) return 'inside';
+    // The service may also run in this namespace, with less traffic.
+    for (const key of traces.length < FULL_SHARE * PROBE_TRACES ? [] : search.namespaceKeys)
+      if (await search.hasAttribute(service, period, key, namespace as string)) return 'inside';
+    return 'outside';
+  };
+  const placed = await Array.fromAsync(active, placeOf);
+  const unknown = active.filter((_, at) => placed[at] === 'unknown').map(({ service }) => service);
   const members = active.filter((_, at) => placed[at] === 'inside');
   if (unknown.length > 0 && members.length === 0)
     gap(`the traces of ${someOf(unknown)} (their spans name no namespace, so name the services)`);
   else if (unknown.length > 0) note(`The spans of ${someOf(unknown)} name no namespace, and were not searched.`);
-  if (others.length > 0)
-    note(`It skipped ${plural(others.length, 'service')} whose newest traces are in other namespaces.`);
   return members;
 }
 

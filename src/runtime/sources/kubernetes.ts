@@ -4,6 +4,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { plural } from '../../kernel/format.ts';
 import type { Connection, OpenStore, Query } from './connection.ts';
 import { fetchPodLogs, type Pod } from './pod-logs.ts';
+import { workloadOf } from './record-fields.ts';
 import type { ConfigOf } from './sources-schema.ts';
 import { asStoreError, type Job, StoreError, someOf, unexpectedReply } from './store.ts';
 
@@ -45,8 +46,12 @@ export const openKubernetes: OpenStore<Config> = (config, http) => {
     scopes: async () => {
       const own = [http.access.namespace ?? []].flat();
       const all = await api.list('namespaces').catch((error: unknown) => {
-        if (error instanceof StoreError && error.status === 403 && own.length > 0) return [];
-        throw error;
+        if (!(error instanceof StoreError && error.status === 403)) throw error;
+        if (own.length > 0) return [];
+        throw new StoreError(
+          error.message,
+          'A fetch does not need this right. To test the others, give the context a namespace.',
+        );
       });
       return { namespaces: [...own, ...all.map(({ metadata }) => metadata.name)], services: [] };
     },
@@ -145,20 +150,20 @@ async function fetchNamespace(api: Api, config: Config, job: Job): Promise<void>
 /** An object belongs to a service by its label or its name, or through its owner or its subject. */
 function selectorOf(services: readonly string[] | undefined, items: readonly Item[]): (item: Item) => boolean {
   if (services === undefined) return () => true;
-  // A pod has one generated suffix, or two if it belongs to a Deployment or a CronJob.
-  const suffix = /(?:-[bcdfghj-np-tv-xz\d]{5,10}){1,2}$|-\d+$/;
-  const isNamed = (name = ''): boolean => services.includes(name) || services.includes(name.replace(suffix, ''));
+  const isNamed = (name = ''): boolean => services.includes(name) || services.includes(workloadOf(name));
   const isOwn = ({ metadata: { name, labels = {}, ownerReferences = [] } }: Item): boolean =>
     [labels.app, labels['app.kubernetes.io/name']].some((label) => services.includes(label ?? '')) ||
     [name, ...ownerReferences.map((owner) => owner.name)].some(isNamed);
   const names = new Set(
     items
       .filter(isOwn)
-      .flatMap(({ metadata }) => [metadata, ...(metadata.ownerReferences ?? [])].map(({ name }) => name)),
+      .flatMap(({ metadata }) =>
+        [metadata, ...(metadata.ownerReferences ?? [])].flatMap(({ name }) => [name, workloadOf(name)]),
+      ),
   );
   return (item) => {
     const { name = '' } = item.involvedObject ?? {};
-    return name === '' ? isOwn(item) : names.has(name) || names.has(name.replace(suffix, '')) || isNamed(name);
+    return name === '' ? isOwn(item) : names.has(name) || names.has(workloadOf(name)) || isNamed(name);
   };
 }
 

@@ -1,14 +1,18 @@
 /** Translates a scope into the label matchers of Prometheus and Loki. A value becomes an escaped literal in a quoted string. */
+
 import type { Scope } from '../../kernel/telemetry.ts';
-import { type FieldNames, scopeValuesOf } from './record-fields.ts';
+import { type FieldNames, POD_SUFFIX, scopeValuesOf, workloadOf } from './record-fields.ts';
 import { listOf, type Scopes } from './store.ts';
 
 const DEFAULTS = {
   namespace:
     'namespace exported_namespace k8s_namespace_name kubernetes_namespace kubernetes_namespace_name service_namespace job exported_job',
-  service: 'service service_name app app_kubernetes_io_name container k8s_container_name deployment job exported_job',
+  service:
+    'service exported_service service_name app app_kubernetes_io_name container k8s_container_name deployment job exported_job ' +
+    'pod exported_pod k8s_pod_name destination_workload',
 } as const;
 
+const POD = /(?:^|_)pod(?:_name)?$/;
 /** OTLP and Promtail write `NAMESPACE/SERVICE` into these labels. */
 const JOB = /^(?:exported_)?job$/;
 
@@ -55,7 +59,9 @@ export async function matchersOf(scope: Scope, labels: Labels): Promise<string[]
       const found: string[][] = [];
       const excluded: string[] = [];
       for (const label of candidatesOf(labels, field, existing)) {
-        const pattern = JSON.stringify(JOB.test(label) ? ofJob : literals);
+        const pattern = JSON.stringify(
+          JOB.test(label) ? ofJob : POD.test(label) ? `(?:${literals})${POD_SUFFIX}?` : literals,
+        );
         const matchers = [...earlier, `${label}=~${pattern}`, ...excluded];
         if ((await labels.values(label, selectorOf(matchers))).length === 0) continue;
         found.push(matchers);
@@ -73,6 +79,7 @@ export async function scopesOfLabels(labels: Labels): Promise<Scopes> {
   const valuesOf = async (field: keyof typeof DEFAULTS): Promise<string[]> => {
     const lists = candidatesOf(labels, field, existing).map(async (label) => {
       const values = await labels.values(label, selectorOf([...fixedMatchersOf(labels), `${label}=~".+"`]));
+      if (POD.test(label)) return values.map(workloadOf);
       if (!JOB.test(label)) return values;
       return values.flatMap((value) =>
         field === 'service' ? value.split('/').slice(-1) : value.split('/').slice(-2, -1),

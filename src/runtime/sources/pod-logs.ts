@@ -2,10 +2,11 @@
  * The logs that the kubelets still have, as `kubectl logs --prefix --timestamps` prints them. The API has no end time and
  * cuts the newest lines, so a log above its share is read again from a later start.
  */
+
 import { plural } from '../../kernel/format.ts';
 import { TRUNCATED_LOG, type Window } from '../../kernel/telemetry.ts';
 import type { Connection } from './connection.ts';
-import { asStoreError, clockOf, isoOf, type Job, StoreError, someOf } from './store.ts';
+import { asStoreError, clockOf, earlyEndOf, isoOf, type Job, StoreError, someOf } from './store.ts';
 
 interface ContainerState {
   readonly running?: { readonly startedAt?: string };
@@ -32,6 +33,7 @@ interface Run {
   readonly container: string;
   readonly previous: boolean;
   readonly startMs: number;
+  readonly isRunning: boolean;
   readonly isTroubled: boolean;
 }
 
@@ -100,6 +102,10 @@ export async function fetchPodLogs(http: Connection, podsPath: string, pods: rea
   };
   const logs = (await Promise.all(first.map((log) => orSkipped(log.run, complete(log), [log])))).flat();
 
+  // The API server hides that the connection to a kubelet has broken. Within the period, the report shows such an end.
+  for (const { run, lines, isCut } of logs)
+    if (run.isRunning && !isCut && (earlyEndOf(period, lines.map(timeOf)) ?? period.sinceMs) < period.sinceMs)
+      problems.set(run, 'a steady log ends before the period');
   const isPartial = ({ isCut, beginsLate }: Log): boolean => isCut || beginsLate === true;
   const nameOf = ({ pod, container }: Run): string => `${pod}/${container}`;
   const partial = new Set(logs.filter(isPartial).map(({ run }) => nameOf(run)));
@@ -136,7 +142,14 @@ function runsOf({ metadata, status }: Pod, { fromMs, untilMs }: Window): Run[] {
         const isOutside = startMs >= untilMs || Date.parse(terminated?.finishedAt ?? '') < fromMs;
         if ((running ?? terminated) === undefined || isOutside) return [];
         return [
-          { pod: metadata.name, container: name, previous: at === 0, startMs, isTroubled: !ready || restartCount > 0 },
+          {
+            pod: metadata.name,
+            container: name,
+            previous: at === 0,
+            startMs,
+            isRunning: running !== undefined,
+            isTroubled: !ready || restartCount > 0,
+          },
         ];
       }),
   );

@@ -98,8 +98,8 @@ interface Fetch {
   readonly pageSize: number;
 }
 
-async function fetchMetrics(fetch: Fetch): Promise<void> {
-  const { job, http, get, lists, pageSize } = fetch;
+async function planMetrics(fetch: Fetch): Promise<{ metrics: Metric[]; chosen: Metric[]; step: number }> {
+  const { job, http } = fetch;
   const seconds = (job.period.untilMs - job.period.fromMs) / 1000;
   const stepFor = (points: number): number =>
     STEPS.find((step) => seconds / step <= points) ?? (STEPS.at(-1) as number);
@@ -121,6 +121,12 @@ async function fetchMetrics(fetch: Fetch): Promise<void> {
     planned += bytesOf(family, step);
     chosen.push(...family);
   }
+  return { metrics, chosen, step };
+}
+
+async function fetchMetrics(fetch: Fetch): Promise<void> {
+  const { job, get, lists, pageSize } = fetch;
+  const { metrics, chosen, step } = await planMetrics(fetch);
   const lines: string[] = [];
   const timesMs = new Set<number>();
   const done = new Set<Metric>();
@@ -142,14 +148,23 @@ async function fetchMetrics(fetch: Fetch): Promise<void> {
     for (const line of (await Promise.all(replies)).flat()) lines.push(line);
     for (const metric of batch) done.add(metric);
   };
-  for (const batch of batchesOf(familiesOf(chosen, job.rankMetric), pageSize))
+  // A server limits the samples and the series of one query.
+  const fetchOrDivide = async (families: readonly (readonly Metric[])[]): Promise<void> => {
     try {
-      await fetchBatch(batch);
+      await fetchBatch(families.flat());
     } catch (error) {
-      if (lines.length === 0) throw error;
-      reason = asStoreError(error).message;
-      break;
+      if (asStoreError(error).status !== 422) throw error;
+      const half = Math.floor(families.length / 2);
+      if (half === 0) reason = asStoreError(error).message;
+      else for (const part of [families.slice(0, half), families.slice(half)]) await fetchOrDivide(part);
     }
+  };
+  try {
+    for (const batch of batchesOf(familiesOf(chosen, job.rankMetric), pageSize)) await fetchOrDivide(batch);
+  } catch (error) {
+    if (lines.length === 0) throw error;
+    reason = asStoreError(error).message;
+  }
   await job.write((base) => `${base}.json`, lines, [lines.length, 'series']);
   reportEarlyEnd(job, timesMs);
   const left = familiesOf(metrics, job.rankMetric)
@@ -203,16 +218,16 @@ function familiesOf(metrics: readonly Metric[], rankMetric: Job['rankMetric']): 
     .map(({ family }) => family);
 }
 
-function batchesOf(families: readonly (readonly Metric[])[], pageSize: number): Metric[][] {
-  const batches: Metric[][] = [];
+function batchesOf(families: readonly (readonly Metric[])[], pageSize: number): (readonly Metric[])[][] {
+  const batches: (readonly Metric[])[][] = [];
   for (const family of families) {
-    const joined = [...(batches.at(-1) ?? []), ...family];
+    const last = batches.at(-1);
+    const joined = [...(last ?? []), family].flat();
     const fits =
-      batches.length > 0 &&
       sumOf(joined.flatMap(({ series }) => series)) <= pageSize &&
       sumOf(joined.map(({ name }) => name.length + 3)) <= PATTERN_LENGTH_MAX;
-    if (fits) batches[batches.length - 1] = joined;
-    else batches.push([...family]);
+    if (last !== undefined && fits) last.push(family);
+    else batches.push([family]);
   }
   return batches;
 }

@@ -11,6 +11,7 @@ const DEFAULTS = {
     'kubernetes.labels.app kubernetes.pod_labels.app kubernetes.labels.app.kubernetes.io/name ' +
     'kubernetes.labels.app_kubernetes_io/name kubernetes.pod_labels.app.kubernetes.io/name ' +
     'kubernetes.container_name kubernetes.container.name k8s.container.name k8s.deployment.name container_name',
+  pod: 'kubernetes.pod_name kubernetes.pod.name k8s.pod.name resource.attributes.k8s.pod.name pod',
   level: 'level log.level severity severity_text severityText severity.text levelname log_level log_processed.level',
   status:
     'status status_code statusCode res.statusCode http.response.status_code http.status_code ' +
@@ -34,4 +35,19 @@ export function scopeValuesOf({
     ...(namespace === undefined ? [] : [['namespace', [namespace]] as const]),
     ...(services === undefined ? [] : [['service', services] as const]),
   ];
+}
+
+/** What Kubernetes appends to the name of a workload for its pods, in the syntax that all stores share. */
+export const POD_SUFFIX = '((-[b-df-hj-np-tv-xz0-9]{5,10}){1,2}|-[0-9]+)';
+
+/** A report also names a service after its pods. Returns undefined if no name can be that of a workload. */
+export function podPatternOf(services: readonly string[]): string | undefined {
+  const names = services.filter((name) => /^[a-z\d][a-z\d.-]*$/.test(name)).map((name) => name.replaceAll('.', '[.]'));
+  return names.length === 0 ? undefined : `(${names.join('|')})${POD_SUFFIX}`;
+}
+
+const SUFFIX_AT_END = new RegExp(`${POD_SUFFIX}$`);
+
+export function workloadOf(name: string): string {
+  return name.replace(SUFFIX_AT_END, '');
 }

@@ -1,4 +1,5 @@
 /** What a store implements, and what it gets for one fetch. */
+import type { Dispatcher } from 'undici';
 import type { FetchRequest, Window } from '../../kernel/telemetry.ts';
 
 export interface Store {
@@ -7,6 +8,16 @@ export interface Store {
   scopes(window: Window): Promise<Scopes>;
   /** Tries the further requests of a fetch, for `quorate doctor`. Returns each problem with its repair. */
   check?(scopes: Scopes): Promise<readonly StoreError[]>;
+}
+
+export interface Access {
+  readonly url: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly dispatcher: Dispatcher;
+  /** Each form in which a reply could repeat the credential. */
+  readonly secrets: readonly string[];
+  /** The namespace of a kubeconfig's context. */
+  readonly namespace?: string | undefined;
 }
 
 export interface Scopes {
@@ -81,14 +92,18 @@ export function splitWindow({ fromMs, untilMs }: Window, parts: number): Window[
 /** A collector may deliver this late, and chance leaves gaps in which fewer seconds with data were due. */
 const EARLY_END = { ms: 120_000, seconds: 10 };
 
+/** Returns the last time, if the data was steady until then and the window goes on for long. */
+export function earlyEndOf({ fromMs, untilMs }: Window, timesMs: Iterable<number>): number | undefined {
+  const seconds = new Set(Iterator.from(timesMs).map((ms) => Math.floor(ms / 1000)));
+  const lastMs = seconds.values().reduce((latest, second) => Math.max(latest, 1000 * second), fromMs);
+  const due = Math.min(seconds.size, (seconds.size * (untilMs - lastMs)) / (lastMs - fromMs));
+  return untilMs - lastMs > EARLY_END.ms && due >= EARLY_END.seconds ? lastMs : undefined;
+}
+
 /** A store whose collector has stopped still answers, and its silence must not pass for a quiet time. */
 export function reportEarlyEnd({ period, gap }: Job, timesMs: Iterable<number>): void {
-  const seconds = new Set(Iterator.from(timesMs).map((ms) => Math.floor(ms / 1000)));
-  const lastMs = seconds.values().reduce((latest, second) => Math.max(latest, 1000 * second), period.fromMs);
-  const silentMs = period.untilMs - lastMs;
-  const due = Math.min(seconds.size, (seconds.size * silentMs) / (lastMs - period.fromMs));
-  if (silentMs > EARLY_END.ms && due >= EARLY_END.seconds)
-    gap(`the time after ${clockOf(lastMs)} (it has nothing newer for this scope)`);
+  const lastMs = earlyEndOf(period, timesMs);
+  if (lastMs !== undefined) gap(`the time after ${clockOf(lastMs)} (it has nothing newer for this scope)`);
 }
 
 export function sumOf(values: readonly number[]): number {
@@ -97,7 +112,8 @@ export function sumOf(values: readonly number[]): number {
 
 const NAMED_MAX = 5;
 
-export function someOf(names: readonly string[], max = NAMED_MAX): string {
+export function someOf(all: readonly string[], max = NAMED_MAX): string {
+  const names = [...new Set(all)];
   const shown = names.slice(0, max).map((name) => name.slice(0, 80));
   return `${shown.join(', ')}${names.length > max ? ` and ${names.length - max} more` : ''}`;
 }

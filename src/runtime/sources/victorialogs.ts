@@ -3,7 +3,7 @@
 import type { RecordCondition, Scope, Window } from '../../kernel/telemetry.ts';
 import type { OpenStore } from './connection.ts';
 import { fetchRecords, type LogStore, nanosOf, type Selection } from './log-records.ts';
-import { fieldNamesOf, type RecordField, scopeValuesOf } from './record-fields.ts';
+import { fieldNamesOf, podPatternOf, type RecordField, scopeValuesOf } from './record-fields.ts';
 import type { ConfigOf } from './sources-schema.ts';
 import { isoOf, StoreError, unexpectedReply } from './store.ts';
 
@@ -38,8 +38,13 @@ export const openVictoriaLogs: OpenStore<ConfigOf<'victorialogs'>> = ({ selector
   };
 
   const storeOf = (scope: Scope): LogStore => {
+    const pods = podPatternOf(scope.services ?? []);
+    const ofPods =
+      pods === undefined ? [] : fieldNamesOf(fields, 'pod').map((name) => `${quoted(name)}:~${quoted(`^${pods}$`)}`);
     const filtersOf = ({ match, exclude = [] }: Selection): string[] => [
-      ...scopeValuesOf(scope).map(([field, values]) => hasValue(field, values)),
+      ...scopeValuesOf(scope).map(
+        ([field, values]) => `(${[hasValue(field, values), ...(field === 'service' ? ofPods : [])].join(' OR ')})`,
+      ),
       ...(match === undefined ? [] : [filterOf(match)]),
       ...exclude.map((condition) => `!${filterOf(condition)}`),
     ];

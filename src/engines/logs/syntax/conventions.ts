@@ -6,6 +6,7 @@
 const SOURCES = {
   otel: 'https://opentelemetry.io/docs/specs/semconv/',
   prometheus: 'https://prometheus.io/docs/concepts/jobs_instances/',
+  alerting: 'https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/',
   clients: 'https://prometheus.io/docs/instrumenting/writing_clientlibs/',
   promhttp: 'https://pkg.go.dev/github.com/prometheus/client_golang/prometheus/promhttp',
   grpc: 'https://github.com/grpc-ecosystem/go-grpc-middleware',
@@ -91,6 +92,8 @@ export function factsOf(attributes: Readonly<Record<string, unknown>>): Facts {
 /** The metrics. The first entry that matches a name decides. */
 const METRICS = [
   ['up', 'prometheus', /^up$/],
+  ['alert', 'alerting', /^ALERTS$/],
+  ['time', 'alerting', /^ALERTS_FOR_STATE$/],
   ['restarts', 'kubeState', /^kube_pod_(?:init_)?container_status_restarts_total$/],
   ['restarts', 'otel', /^k8s_container_restarts?(?:_count)?(?:_total)?$/],
   ['oomKills', 'cadvisor', /^container_oom_events_total$/],

@@ -16,10 +16,17 @@ import type { SharedChange, SignalMeasurements } from './signal-measurements.ts'
 import type { SpanChange } from './span-change.ts';
 import { findSpanChanges } from './span-changes.ts';
 
-export function measureSignals(signals: Signals, period: Period | undefined): SignalMeasurements {
+/** If the traces were `selected` by their services, they have only some requests of the others. */
+export function measureSignals(
+  signals: Signals,
+  period: Period | undefined,
+  selected?: readonly string[],
+): SignalMeasurements {
   const { spans, series, cluster } = signals;
-  const found = findSpanChanges(spans, period);
-  const spanChanges = signals.files.some(({ name }) => isPartialFile(name)) ? asSampled(found) : found;
+  const isSample = signals.files.some(({ name }) => isPartialFile(name));
+  const spanChanges = findSpanChanges(spans, period).flatMap((change) =>
+    isSample || selected?.includes(change.service) === false ? asSampled(change) : [change],
+  );
   const changes = findSeriesChanges(series, period);
   const services = rankServices(changes, series.length);
   const observations = [...cluster.observations, ...observeMetrics(series, signals)];
@@ -58,8 +65,6 @@ export function measureSignals(signals: Signals, period: Period | undefined): Si
 }
 
 /** The gaps of a sample are no silence. */
-function asSampled(changes: readonly SpanChange[]): readonly SpanChange[] {
-  return changes.flatMap((change) =>
-    change.trend === 'silent' ? [] : [{ ...change, basis: { count: 'sample', of: 'sample' } }],
-  );
+function asSampled(change: SpanChange): SpanChange[] {
+  return change.trend === 'silent' ? [] : [{ ...change, basis: { count: 'sample', of: 'sample' } }];
 }

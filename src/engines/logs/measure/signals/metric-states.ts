@@ -10,7 +10,7 @@ import { namespaceOf } from '../../table/signals/series-services.ts';
 import type { Series } from '../../table/signals/series-table.ts';
 
 export function isState({ meaning }: Series): boolean {
-  return /^(?:up|restarts|oomKills|startTime|terminated|waiting|nodeCondition)$/.test(meaning ?? '');
+  return /^(?:up|alert|restarts|oomKills|startTime|terminated|waiting|nodeCondition)$/.test(meaning ?? '');
 }
 
 export function observeMetrics(all: readonly Series[], span: Span): readonly Observation[] {
@@ -21,7 +21,8 @@ export function observeMetrics(all: readonly Series[], span: Span): readonly Obs
 function observeEnds(all: readonly Series[], { fromMs, untilMs }: Span): readonly Observation[] {
   const lastOf = ({ timesMs }: Series): number => timesMs.at(-1) as number;
   const endMs = all.reduce((latest, each) => Math.max(latest, lastOf(each)), 0);
-  return [...Map.groupBy(all, ({ service }) => service)].flatMap(([service, own]) => {
+  const measured = all.filter(({ meaning }) => meaning !== 'alert');
+  return [...Map.groupBy(measured, ({ service }) => service)].flatMap(([service, own]) => {
     const last = own.reduce((a, b) => (lastOf(b) > lastOf(a) ? b : a));
     const { timesMs, metric, file, line } = last;
     const marginMs = Math.max(2 * ONE_INCIDENT_MS, (4 * (lastOf(last) - (timesMs[0] as number))) / timesMs.length);
@@ -98,6 +99,11 @@ function factsOfSeries(
   switch (meaning) {
     case 'up':
       return runsOf('down', '', (value) => value === 0);
+    case 'alert': {
+      // An alert without a severity, such as a watchdog, always fires.
+      const isFiring = labels.alertstate === 'firing' && labels.severity !== 'none';
+      return runsOf(isFiring ? 'alert' : undefined, labels.alertname ?? '', (value) => value === 1);
+    }
     case 'restarts':
       return eventsOf('restarted', '', increaseAt);
     case 'oomKills':

@@ -36,6 +36,7 @@ const BY_SEVERITY: readonly Trouble[] = [
     'stopped',
     'not_ready',
     'probe_failed',
+    'alert',
     'ended',
     'rollout',
     'warning',
@@ -55,7 +56,7 @@ export function isCrashState({ trouble }: Pick<Observation, 'trouble'>): boolean
 /** Returns the current ones first, then the most severe, and among equals the latest. */
 export function joinObservations(all: readonly Observation[]): readonly ObservedState[] {
   const keyOf = (each: Observation): string => {
-    const hasReason = /^(?:rollout|warning|node_condition)$/.test(each.trouble);
+    const hasReason = /^(?:rollout|warning|alert|node_condition)$/.test(each.trouble);
     return [each.namespace, each.service, isCrashState(each) || each.trouble, hasReason && each.reason].join('\n');
   };
   const latestMs = all.reduce((latest, { untilMs }) => Math.max(latest, untilMs), 0);

@@ -19,6 +19,7 @@ export type Trouble =
   | 'down'
   | 'restarted'
   | 'started'
+  | 'alert'
   | 'rollout'
   | 'warning'
   | 'none';
