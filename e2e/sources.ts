@@ -103,7 +103,7 @@ function findingsOf({ origin, totals, digest = [], outages = [] }: LogReport): s
     ...{ trend, service, first, last, count, of, baseline, course, usual, value },
   }));
   return JSON.stringify(
-    { origin, totals, rows, outages: outages.map(({ evidence, ...outage }) => outage) },
+    { origin, totals, rows, outages: outages.map((outage) => ({ ...outage, evidence: undefined })) },
     undefined,
     1,
   );
@@ -116,13 +116,13 @@ async function expectWhole(kind: string, store: RunningStore, context: StoreCont
   const { fetched, gaps, requests } = paged.result();
   expectThat(
     fetched === store.count && gaps.length === 0,
-    `fetched ${fetched} of ${store.count}, with the gaps ${gaps}`,
+    `fetched ${fetched} of ${store.count}, with the gaps ${String(gaps)}`,
   );
   expectThat(proxy.mostInFlight() <= 2, `${proxy.mostInFlight()} requests were in flight`);
   const writes = proxy.requests.filter(
     ({ method, url }) => (method !== 'GET' && url.pathname !== '/_msearch') || /secret/i.test(url.pathname),
   );
-  expectThat(writes.length === 0, `it sent ${writes[0]?.method} ${writes[0]?.url}`);
+  expectThat(writes.length === 0, `it sent ${writes[0]?.method} ${writes[0]?.url.href}`);
   const texts = readdirSync(paged.saved).map((name) => readFileSync(join(paged.saved, name), 'utf8'));
   expectThat(!texts.some((text) => text.includes(POD_SECRET)), "the saved exports have a pod's secret");
 

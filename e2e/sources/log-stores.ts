@@ -14,7 +14,7 @@ import type { StartStore, StoreContext } from './running-store.ts';
 export interface LogServer {
   readonly url: string;
   readonly config: object;
-  load(records: Iterable<ShopRecord>): Promise<void>;
+  readonly load: (records: Iterable<ShopRecord>) => Promise<void>;
 }
 
 const BATCH = 20_000;

@@ -4,7 +4,7 @@ import { formatTimestamp } from '../../src/kernel/calendar.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
 import type { FetchManifest, FetchPeriod } from '../../src/kernel/telemetry.ts';
-import { arg, text } from '../../src/kernel/text.ts';
+import { arg, args, text } from '../../src/kernel/text.ts';
 import { isTimeOfDay, parseTime } from './period.ts';
 import type { LogRequest } from './schema.ts';
 
@@ -73,7 +73,9 @@ export function findKept(
   nowMs: number,
 ): FetchManifest | undefined {
   const { since, until, query } = request;
-  const alike = since === undefined && until === undefined ? kept[0] : kept.find((each) => isAskedAlike(each, request));
+  const isOpen = since === undefined && until === undefined;
+  const alike = kept.find((each) => isAskedAlike(each, request)) ?? (isOpen ? kept[0] : undefined);
+  if (isOpen && alike !== undefined && !isAskedAlike(alike, request) && citesLine(request)) requireOneReport(kept);
   if (query !== undefined && alike !== undefined) return alike;
   const { sinceMs, untilMs } = fetchPeriodOf(request, nowMs);
   const isFinal = ({ period, fetchedMs, stores }: FetchManifest): boolean =>
@@ -91,7 +93,30 @@ export function findKept(
       (untilMs <= period.untilMs || (isLatest && (until === undefined || untilMs <= period.untilMs + MINUTE_MS)))
     );
   };
-  return kept.find(query === undefined ? isFinal : covers);
+  const found = kept.find(query === undefined ? isFinal : covers);
+  if (found !== undefined || !citesLine(request)) return found;
+  return fail('input/invalid', {
+    message:
+      'the query names a line, but no fetch of this scope and period is kept. A new fetch would have other lines',
+    path: 'query',
+    nextStep: text`Repeat the report without ${arg('query')}, and use its lines. Or pass the line's time in ${arg('query.around')}.`,
+  });
+}
+
+function citesLine({ query }: LogRequest): boolean {
+  return (
+    /[a-z].*:\d+$/i.test(query?.around?.replace(/^\d[\d:.T+ -]*$/, '') ?? '') || /\bline\s*=/i.test(query?.sql ?? '')
+  );
+}
+
+function requireOneReport([latest, ...others]: readonly FetchManifest[]): void {
+  if (latest === undefined || others.every((each) => isAskedAlike(each, latest.asked))) return;
+  fail('input/missing', {
+    message: 'the query names a line, and fetches of several periods are kept',
+    path: 'since',
+    expected: 'the since and until of the report that cites the line',
+    nextStep: text`For the latest report, add ${args(latest.asked)}.`,
+  });
 }
 
 /** The nearest lines of a fetch may be far from a time that it does not have. */

@@ -59,7 +59,10 @@ test.each([
     line: entry.line.replace('ECONNREFUSED', `saw ${value}`),
   }));
   await using store = await startTestServer(lokiStandIn({ team: logged }));
-  await using other = await startTestServer(({ headers }) => ({ status: 401, body: `unknown ${headers[header]}` }));
+  await using other = await startTestServer(({ headers }) => ({
+    status: 401,
+    body: `unknown ${String(headers[header])}`,
+  }));
   const stores = withStores({
     logs: lokiAt({ url: `${store.url}/api/datasources/proxy/uid/a/` }, { credential }),
     metrics: { kind: 'prometheus', url: other.url, credential },
@@ -99,6 +102,24 @@ test.each([
   onTestFinished(() => void vi.unstubAllEnvs());
   await expect(withStores({ cluster: { kind: 'kubernetes', context: 'a' } }).call()).rejects.toThrow('HTTP 401');
   expect(store.requests[0]?.headers.authorization).toBe(`Bearer ${SECRET}`);
+});
+
+test('a credential plugin whose child hangs costs only its own store', async () => {
+  await using store = await startTestServer(lokiStandIn({ team: entriesOf('shop') }));
+  writeFileSync(join(root, 'hang.sh'), '#!/bin/sh\nsleep 600\necho late\n', { mode: 0o700 });
+  const kubeconfig = join(root, 'hanging');
+  const clusters = [{ name: 'a', cluster: { server: store.url, 'insecure-skip-tls-verify': true } }];
+  const users = [{ name: 'a', user: { exec: { command: './hang.sh' } } }];
+  writeFileSync(
+    kubeconfig,
+    JSON.stringify({ clusters, users, contexts: [{ name: 'a', context: { cluster: 'a', user: 'a' } }] }),
+  );
+  const cluster = { kind: 'kubernetes', context: 'a', kubeconfig, max_seconds: 1 };
+  const { summary, totals } = await withStores({ cluster, logs: lokiAt(store) }).call();
+  expect(summary).toContain(
+    'Not fetched from cluster: everything (the credential plugin of the context did not finish)',
+  );
+  expect(totals?.records).toBeGreaterThan(0);
 });
 
 test('a redirect is followed only within the origin', async () => {

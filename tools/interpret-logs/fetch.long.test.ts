@@ -1,9 +1,10 @@
 /** A fetch gives the report of the store's data, says what is missing, and is kept for queries. */
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
-import { expireFetches, fetchDirectory } from '../../src/runtime/sources/kept-fetches.ts';
+import { MANIFEST_FILE } from '../../src/kernel/telemetry.ts';
+import { expireFetches, fetchDirectory, newFolder } from '../../src/runtime/sources/kept-fetches.ts';
 import { lokiEntryOf, lokiStandIn } from '../../src/runtime/sources/testdata/loki-stand-in.ts';
 import { type ShopOptions, shopRecords, totalsOf } from '../../src/runtime/sources/testdata/shop-records.ts';
 import { NEVER, type SeenRequest, startTestServer, withFault } from '../../src/runtime/sources/testdata/test-server.ts';
@@ -249,4 +250,52 @@ test('an error that begins with the period is new', async () => {
   const [since, until] = [2, 4].map((minutes) => new Date(PERIOD.sinceMs + 60_000 * minutes).toISOString());
   const { digest = [] } = await withStores({ logs: lokiAt(store) }).call({ ...SHOP, since, until });
   expect(digest.find(({ level }) => level === 'error')?.trend).toBe('new');
+});
+
+test.each([3000, 21_000, 600_000])('a sample has the records of a job that logs every %d ms', async (everyMs) => {
+  const lineOf = (at: number) => JSON.stringify({ level: 'info', method: 'GET', path: '/a', status: 200, id: at });
+  const entries = Array.from({ length: 40_000 }, (_, at) => {
+    const ms =
+      PERIOD.fromMs + 1000 + everyMs * Math.floor((at * (PERIOD.untilMs - PERIOD.fromMs - 2000)) / 40_000 / everyMs);
+    return { ns: BigInt(ms) * 1_000_000n, labels: { namespace: 'shop', pod: 'job-0' }, line: lineOf(at) };
+  });
+  await using store = await startTestServer(lokiStandIn({ team: entries }, 40_000));
+  const { rows } = await withStores({ logs: lokiAt(store, { max_megabytes: 4 }) }).call({
+    scope: SHOP.scope,
+    since: SHOP.since,
+    until: SHOP.until,
+    query: { sql: 'SELECT round(sum(weight)), count(*) < sum(weight) FROM logs' },
+  });
+  expect(rows).toEqual([[entries.filter(({ ns }) => ns >= BigInt(PERIOD.sinceMs) * 1_000_000n).length, 1]]);
+});
+
+test('a line is never looked up in another fetch than the one that it may come from', async () => {
+  await using store = await startTestServer(shop);
+  const stores = withStores({ logs: lokiAt(store) });
+  const query = { around: 'logs.jsonl:5' };
+  await expect(stores.call({ ...SHOP, query })).rejects.toThrow('no fetch of this scope and period is kept');
+  await stores.call();
+  const { summary } = await stores.call({ scope: SHOP.scope, query });
+  await stores.call({ ...SHOP, since: new Date(PERIOD.sinceMs + 60_000).toISOString() });
+  await expect(stores.call({ scope: SHOP.scope, query })).rejects.toThrow('fetches of several periods are kept');
+  expect((await stores.call({ ...SHOP, query })).summary.match(/The fetch covers.*?UTC/)?.[0]).toBe(
+    summary.match(/The fetch covers.*?UTC/)?.[0] ?? 'no period',
+  );
+});
+
+test('other fetches remove neither a running one nor one that has just ended', () => {
+  const directory = join(root, 'crowded');
+  const nowMs = Date.now();
+  const folders = Array.from({ length: 20 }, (_, at) => newFolder(directory, 'a', nowMs + at, 3_600_000));
+  for (const folder of folders) mkdirSync(folder, { recursive: true });
+  for (const folder of folders.slice(1)) writeFileSync(join(folder, MANIFEST_FILE), '{}');
+  const leftAfter = (ms: number): number[] => [
+    expireFetches(directory, nowMs + ms).length,
+    readdirSync(directory).length,
+  ];
+  expect([1000, 120_000, 4_000_000].map(leftAfter)).toEqual([
+    [19, 20],
+    [16, 17],
+    [0, 0],
+  ]);
 });

@@ -11,6 +11,7 @@ import type { LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import { describeExceeded } from '../../src/engines/logs/table/reading-limits.ts';
 import { type Incident, spanOfLogs } from '../../src/engines/logs/table/timeline/incident.ts';
 import { type Additions, type IgnoredInput, mergeAdditions, minor } from '../../src/kernel/answer.ts';
+import { formatTimestamp } from '../../src/kernel/calendar.ts';
 import { attempt } from '../../src/kernel/failure.ts';
 import { formatList, plural } from '../../src/kernel/format.ts';
 import type { IgnoredArgument } from '../../src/kernel/ignored-arguments.ts';
@@ -69,8 +70,7 @@ export function inputNotes(
           ),
         ];
   const isFetchedPeriod = fetches.some(
-    ({ period }) =>
-      period.sinceMs === Date.parse(input.since ?? '') && period.untilMs === Date.parse(input.until ?? ''),
+    ({ period }) => formatTimestamp(period.sinceMs) === input.since && formatTimestamp(period.untilMs) === input.until,
   );
   const notes = mergeAdditions(
     fetches.length === 0 ? undefined : notesOfReport(fetches),
@@ -237,7 +237,8 @@ function periodNotes(
   ]);
   const unused = (harmlessBecause: string): IgnoredInput[] => [{ what: text`${given} had no effect`, harmlessBecause }];
   if (hasSignals && fromMs === undefined) return { conditions: ['Changes outside the selected period are left out.'] };
-  if (fromMs === undefined || untilMs === undefined) return { ignored: unused('the logs have no timestamps') };
+  if (fromMs === undefined || untilMs === undefined)
+    return { ignored: unused(incident.logs.length === 0 ? 'no log was read' : 'the logs have no timestamps') };
   if (period.isDaily === true) {
     const daily = `from ${since} until ${until} UTC`;
     return {

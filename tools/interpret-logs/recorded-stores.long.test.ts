@@ -18,7 +18,7 @@ function settingsOf(kind: string, url: string): object {
   return { context: 'a', kubeconfig };
 }
 
-async function replay(kind: string, change = (body: string, _: SeenRequest) => body) {
+async function replay(kind: string, change: (body: string, request: SeenRequest) => string = (body) => body) {
   const { handler, period, count } = readRecording(kind);
   await using store = await startTestServer(async (request) => {
     const reply = await handler(request);

@@ -5,6 +5,7 @@ import type { Period } from '../../src/engines/logs/model/period.ts';
 import type { DigestRow } from '../../src/engines/logs/report/digest.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
 import { present } from '../../src/kernel/answer.ts';
+import { weightOfFile } from '../../src/kernel/telemetry.ts';
 import type { ServiceLane } from '../../src/render/diagrams/incident-data.ts';
 
 export const LANE_BINS = 120;
@@ -50,6 +51,7 @@ export function serviceLanesOf(
   period: Period,
 ): readonly ServiceLane[] {
   const requests = new Map(table.services.map((name) => [name, new RequestBins(period)]));
+  const isEstimate = table.incident.logs.some(({ parts }) => parts.some(({ name }) => weightOfFile(name) > 1));
   if (table.hasRequests)
     table.scan((record) => {
       if (isRequest(record))
@@ -66,6 +68,7 @@ export function serviceLanesOf(
     .map((name) => ({
       name,
       bins: requests.get(name)?.finish() ?? [],
+      isEstimate,
       series: [],
       marks: (byService.get(name) ?? []).flatMap(marksOf).slice(0, MARKS_MAX),
     }))

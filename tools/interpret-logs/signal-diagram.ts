@@ -42,11 +42,12 @@ export function withSignalLanes(
     ...spans.services,
   ]);
   return [...names].slice(0, LANES_MAX).map((name) => {
-    const { bins = [], marks = [] } = ofLogs.find((lane) => lane.name === name) ?? {};
+    const { bins = [], marks = [], isEstimate = false } = ofLogs.find((lane) => lane.name === name) ?? {};
     const isLogged = bins.some((bin) => bin.requests > 0);
     return {
       name,
       hasUnknownStatuses: !isLogged && hasUnread,
+      isEstimate: isLogged && isEstimate,
       bins: isLogged ? bins : (requests[spans.services.indexOf(name)]?.finish() ?? bins),
       marks: [
         ...marks,

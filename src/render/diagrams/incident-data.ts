@@ -94,6 +94,8 @@ export interface MessageStrip {
 export interface ServiceLane {
   readonly name: string;
   readonly hasUnknownStatuses?: boolean;
+  /** True if the counts are scaled from a sample. */
+  readonly isEstimate?: boolean;
   readonly bins: readonly {
     readonly requests: number;
     readonly failed: number;

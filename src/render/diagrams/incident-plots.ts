@@ -75,7 +75,7 @@ function seriesPlot({ caption, values, changed: [from, until] }: SeriesPlot): Om
   };
 }
 
-function servicePlot({ bins, marks, hasUnknownStatuses }: ServiceLane): Omit<Plot, 'lane'> {
+function servicePlot({ bins, marks, hasUnknownStatuses, isEstimate }: ServiceLane): Omit<Plot, 'lane'> {
   const sum = (field: 'requests' | 'failed'): number => bins.reduce((all, bin) => all + bin[field], 0);
   const peakMs = Math.max(0, ...bins.map(({ meanMs = 0 }) => meanMs));
   const latency = peakMs === 0 ? '' : ` · latency up to ${formatTime(1000 * peakMs)}`;
@@ -85,7 +85,9 @@ function servicePlot({ bins, marks, hasUnknownStatuses }: ServiceLane): Omit<Plo
   const latencies = bins.map(({ meanMs }) => (meanMs === undefined ? undefined : meanMs / peakMs));
   return {
     captions: [
-      sum('requests') === 0 ? oneLine([...new Set(marks.map(({ text }) => text))].join(' · ')) : `${counts}${latency}`,
+      sum('requests') === 0
+        ? oneLine([...new Set(marks.map(({ text }) => text))].join(' · '))
+        : `${isEstimate ? 'estimated from a sample: ' : ''}${counts}${latency}`,
     ],
     bars: { values: bins.map(({ requests, failed }) => failed / (requests || 1)), style: FAILED },
     line: peakMs === 0 ? undefined : { values: latencies, legend: 'mean latency' },

@@ -134,8 +134,11 @@ export class Connection {
         if (reply.ok) return this.scrub(text, SECRET_IN_DATA_MIN);
         const location = reply.status < 400 ? reply.headers.get('location') : null;
         if (location === null) {
-          this.resumeMs = Math.max(this.resumeMs, performance.now() + waitMsOf(reply));
-          throw this.errorOf(reply.status, text);
+          const waitMs = waitMsOf(reply);
+          this.resumeMs = Math.max(this.resumeMs, performance.now() + waitMs);
+          const error = this.errorOf(reply.status, text);
+          if (waitMs > 0) error.message += `, with a Retry-After of ${Math.ceil(waitMs / 1000)} s`;
+          throw error;
         }
         const next = URL.parse(location, url.href);
         if (next?.origin !== url.origin || redirects === REDIRECTS_MAX)
@@ -199,7 +202,7 @@ function reasonIn(body: string): string {
 }
 
 function networkError(error: unknown): StoreError {
-  const { code = '', message = '' } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+  const { code = '', message = '' } = ((error as Error).cause ?? error) as Partial<NodeJS.ErrnoException>;
   if (/CERT|SIGNATURE|_SSL_|_TLS_|OSSL/.test(code))
     return new StoreError(
       `TLS failed (${code})`,

@@ -29,13 +29,22 @@ export async function fetchPeriod(
   const stores = Object.entries(config.sources);
   const bytes = new Map<string, number>();
   const bytesMax = 1e6 * sumOf(stores.map(([, source]) => source.max_megabytes));
+  const pending = new Set(stores.map(([name]) => name));
+  const report = (): void => {
+    const done = sumOf([...bytes.values()]);
+    if (pending.size > 0)
+      options.progress(done, bytesMax, `fetching from ${someOf([...pending])}: ${(done / 1e6).toFixed(1)} MB in all`);
+  };
   const start = (name: string, source: SourceConfig, hasLogs: Job['hasLogs']): Promise<Outcome> =>
     fetchStore(name, source, { ...request, hasLogs }, folder, {
       ...options,
       onBytes: (own) => {
-        const done = sumOf([...bytes.set(name, own).values()]);
-        options.progress(done, bytesMax, `fetching from ${name}: ${(done / 1e6).toFixed(1)} MB in all`);
+        bytes.set(name, own);
+        report();
       },
+    }).finally(() => {
+      pending.delete(name);
+      report();
     });
   const ofLogs = new Map(
     stores

@@ -248,8 +248,7 @@ async function fetchTraces(search: Search, probes: readonly Probe[], job: Job): 
   const { count, finished } = cells;
   const isFiltered = scope.namespace !== undefined && !Object.hasOwn(search.config.namespaces ?? {}, scope.namespace);
   const isInScope = ({ service, namespaces }: Trace['parts'][number]): boolean =>
-    services.includes(service) &&
-    (!isFiltered || namespaces.length === 0 || namespaces.includes(scope.namespace as string));
+    services.includes(service) && (!isFiltered || namespaces.length === 0 || namespaces.includes(scope.namespace));
   const kept = [...traces.values()]
     .filter(({ parts }) => parts.some(isInScope))
     .map((trace) => ({ ...trace, startMs: startOf(trace, services) }))

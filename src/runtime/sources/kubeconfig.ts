@@ -2,13 +2,15 @@
  * The access of a kubeconfig's context. The official client handles TLS, proxies and credential plugins. It differs from
  * kubectl in how it merges files, and in three fields, so those are prepared here.
  */
-import { spawn } from 'node:child_process';
+
+import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import type { Cluster, User } from '@kubernetes/client-node';
 import { KubeConfig } from '@kubernetes/client-node/dist/config.js';
 import { Agent, type Dispatcher } from 'undici';
 import { parse } from 'yaml';
+import { trySyscall } from '../files/file-failures.ts';
 import { decodeText } from '../files/text-decoder.ts';
 import { homeDirectory } from '../files/user-account.ts';
 import type { ConfigOf } from './sources-schema.ts';
@@ -21,10 +23,8 @@ export async function clusterAccess(
   signal: AbortSignal,
 ): Promise<Access> {
   const config = new KubeConfig();
-  // A plugin that waits for a login must end with the fetch.
   Object.assign(Reflect.get(config, 'execAuth'), {
-    execFn: (command: string, words: string[], options: object) =>
-      spawn(command, words, { ...options, signal, stdio: ['ignore', 'pipe', 'pipe'] }),
+    execFn: (command: string, words: string[], options: object) => runPlugin(command, words, options, signal),
   });
   if (context === IN_CLUSTER) config.loadFromCluster();
   else config.loadFromOptions({ ...readFiles(kubeconfig), currentContext: context });
@@ -45,7 +45,11 @@ export async function clusterAccess(
     setDispatcher: (chosen: Dispatcher) => (dispatcher = chosen),
   };
   await config.applySecurityAuthentication(request as never).catch(({ code }: NodeJS.ErrnoException) => {
-    signal.throwIfAborted();
+    if (signal.aborted)
+      throw new StoreError(
+        'the credential plugin of the context did not finish',
+        `It may wait for a login: run kubectl --context ${context} get pods first.`,
+      );
     // The message has the output of the plugin, which may have a secret.
     throw new StoreError(
       `the context gives no credential${code === undefined ? '' : ` (${code})`}`,
@@ -59,6 +63,18 @@ export async function clusterAccess(
     secrets: (headers.Authorization ?? '').split(' ').slice(1),
     namespace: config.getContextObject(config.getCurrentContext())?.namespace?.trim(),
   };
+}
+
+/** A plugin that waits for a login must end with the fetch, and so must its children, which share its output. */
+function runPlugin(command: string, words: string[], options: object, signal: AbortSignal): ChildProcess {
+  const detached = process.platform !== 'win32';
+  const plugin = spawn(command, words, { ...options, signal, detached, stdio: ['ignore', 'pipe', 'pipe'] });
+  const end = (): void => {
+    if (detached && plugin.pid !== undefined) trySyscall(() => process.kill(-(plugin.pid as number), 'SIGKILL'));
+    for (const output of [plugin.stdout, plugin.stderr]) output.destroy();
+  };
+  signal.addEventListener('abort', end);
+  return plugin.on('close', () => signal.removeEventListener('abort', end));
 }
 
 /** The first entry of a name counts, and `KUBECONFIG` may list files that do not exist. */

@@ -40,7 +40,8 @@ const PROBE_RECORDS = 20;
 const OVERHEAD_BYTES = 60;
 const WINDOW = { records: 5000, perPartMax: 4 };
 
-interface Slice extends Window {
+/** The period, or its baseline. */
+interface Part extends Window {
   readonly isBaseline: boolean;
   /** By stratum. */
   readonly counts: readonly number[];
@@ -49,18 +50,27 @@ interface Slice extends Window {
 interface Plan {
   readonly strata: readonly Pick<Stratum, 'name' | 'description' | 'condition'>[];
   readonly rates: readonly number[];
-  readonly slices: readonly Slice[];
+  readonly parts: readonly Part[];
   readonly isLeveled?: boolean;
 }
 
+/** The records of one stratum in a window, and the number that they stand for. */
+type Reading = Pick<Group, 'entries' | 'total'>;
+
 export async function fetchRecords(store: LogStore, job: Job, http: Connection): Promise<void> {
   const plan = await planFetch(store, job, http);
-  const fetched: { readonly slice: Slice; readonly entries: readonly Entry[][] }[] = [];
-  for (const slice of plan.slices) {
+  const slices = plan.parts.flatMap((part) =>
+    splitWindow(part, Math.min(WINDOW.perPartMax, Math.ceil(sumOf(part.counts) / WINDOW.records))).map((window) => ({
+      ...part,
+      ...window,
+    })),
+  );
+  const fetched: { readonly slice: Part; readonly readings: readonly Reading[] }[] = [];
+  for (const slice of slices) {
     const read = (count: number, at: number) =>
-      count === 0 ? [] : store.read(slice, { ...selectionOf(plan.strata, at), oneIn: plan.rates[at] as number });
+      count === 0 ? Promise.resolve({ entries: [], total: 0 }) : readStratum(store, slice, plan, at);
     try {
-      fetched.push({ slice, entries: await Promise.all(slice.counts.map(read)) });
+      fetched.push({ slice, readings: await Promise.all(slice.counts.map(read)) });
     } catch (error) {
       if (fetched.length === 0) throw error;
       job.gap(`its records before ${clockOf(slice.untilMs)} (${asStoreError(error).message})`);
@@ -68,10 +78,12 @@ export async function fetchRecords(store: LogStore, job: Job, http: Connection):
     }
   }
   const groups = plan.strata.flatMap((stratum, at) =>
-    [true, false].map((isBaseline): Group => {
+    plan.parts.toReversed().map(({ isBaseline, fromMs, counts }): Group => {
       const own = fetched.filter(({ slice }) => slice.isBaseline === isBaseline).toReversed();
-      const entries = own.flatMap((each) => each.entries[at] ?? []);
-      const total = sumOf(own.map(({ slice }) => slice.counts[at] ?? 0));
+      const readings = own.map((each) => each.readings[at] as Reading);
+      const entries = readings.flatMap((each) => each.entries);
+      const total =
+        own[0]?.slice.fromMs === fromMs ? (counts[at] as number) : sumOf(readings.map((each) => each.total));
       return { ...stratum, isBaseline, entries, total, rate: entries.length < total ? (plan.rates[at] as number) : 1 };
     }),
   );
@@ -105,6 +117,19 @@ export async function fetchRecords(store: LogStore, job: Job, http: Connection):
   );
 }
 
+/** A sample is counted in each window, so that it has a weight even if the fetch ends early. */
+async function readStratum(store: LogStore, window: Window, { strata, rates }: Plan, at: number): Promise<Reading> {
+  const [selection, oneIn] = [selectionOf(strata, at), rates[at] as number];
+  const [entries, total] = await Promise.all([
+    store.read(window, { ...selection, oneIn }),
+    oneIn === 1 ? undefined : store.count(window, selection),
+  ]);
+  if (total === undefined || entries.length > 0 || total < PROBE_RECORDS * oneIn)
+    return { entries, total: total ?? entries.length };
+  // A sample by time can miss all records of a few timestamps, and would then deny them.
+  return { entries: await store.read(window, { ...selection, limit: Math.ceil(total / oneIn) }), total };
+}
+
 /** The records of one stratum, in the baseline or in the period. */
 interface Group extends Pick<Stratum, 'name' | 'description'> {
   readonly isBaseline: boolean;
@@ -129,51 +154,45 @@ function selectionOf(strata: Plan['strata'], at: number): Selection {
 }
 
 async function planFetch(store: LogStore, { period, strata, hasLevel }: Job, http: Connection): Promise<Plan> {
-  const parts = [
+  const windows = [
     { fromMs: period.sinceMs, untilMs: period.untilMs, isBaseline: false },
     { fromMs: period.fromMs, untilMs: period.sinceMs, isBaseline: true },
   ];
-  const totals = await Promise.all(parts.map((part) => store.count(part, {})));
-  const windows = parts.flatMap((part, at) =>
-    splitWindow(part, Math.min(WINDOW.perPartMax, Math.ceil((totals[at] as number) / WINDOW.records))).map(
-      (window) => ({ ...part, ...window }),
-    ),
-  );
   const measure = async (own: Plan['strata']) => {
-    const slices = await Promise.all(
+    const parts = await Promise.all(
       windows.map(async (window) => ({
         ...window,
         counts: await Promise.all(own.map((_, at) => store.count(window, selectionOf(own, at)))),
       })),
     );
-    const needs = await Promise.all(own.map((_, at) => estimateBytes(store, slices, at, selectionOf(own, at))));
-    return { strata: own, slices, needs };
+    const needs = await Promise.all(own.map((_, at) => estimateBytes(store, parts, at, selectionOf(own, at))));
+    return { strata: own, parts, needs };
   };
   const all = await measure([{ name: 'all', description: 'records' }]);
   if (sumOf(all.needs) <= PLANNED_SHARE * http.bytesLeft) return { ...all, rates: [1] };
   const divided = await measure(strata);
   const priorities = strata.map(({ priority }) => priority);
-  const isLeveled = (await store.count(parts[0] as Window, { exclude: [hasLevel] })) === 0;
+  const isLeveled = (await store.count(windows[0] as Window, { exclude: [hasLevel] })) === 0;
   return { ...divided, isLeveled, rates: ratesOf(divided.needs, priorities, PLANNED_SHARE * http.bytesLeft) };
 }
 
-/** Records are often longer during an incident, so the busiest and the oldest window each give some. */
+/** Records are often longer during an incident, so the middle of the period gives some too. */
 async function estimateBytes(
   store: LogStore,
-  slices: readonly Slice[],
+  parts: readonly Part[],
   at: number,
   selection: Selection,
 ): Promise<number> {
-  const countOf = ({ counts }: Slice): number => counts[at] as number;
-  const used = slices.filter((slice) => countOf(slice) > 0);
-  const probed = new Set([...used.toSorted((a, b) => countOf(b) - countOf(a)).slice(0, 1), ...used.slice(-1)]);
+  const used = parts.filter(({ counts }) => (counts[at] as number) > 0);
   const probes = await Promise.all(
-    [...probed].map((slice) => store.read(slice, { ...selection, limit: PROBE_RECORDS })),
+    used
+      .flatMap((part) => splitWindow(part, part.isBaseline ? 1 : 2))
+      .map((window) => store.read(window, { ...selection, limit: PROBE_RECORDS })),
   );
   const means = probes.map(
     (entries) => sumOf(entries.map(({ text }) => Buffer.byteLength(text))) / (entries.length || 1),
   );
-  return sumOf(used.map(countOf)) * (Math.max(0, ...means) + OVERHEAD_BYTES);
+  return sumOf(used.map(({ counts }) => counts[at] as number)) * (Math.max(0, ...means) + OVERHEAD_BYTES);
 }
 
 /** Divides the bytes by priority. What a stratum does not need goes to the others. */

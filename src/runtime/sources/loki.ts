@@ -123,11 +123,14 @@ function storeOf(
   };
 }
 
-/** LogQL cannot sample, so the timestamp decides. Times in whole milliseconds would favor a divisor with a factor of 2 or 5. */
+/** The square of a remainder of this prime fits into the 64 bits of a template's integers. */
+const PRIME = 2 ** 31 - 1;
+
+/** LogQL cannot sample, so a hash of the timestamp decides. The square keeps periodic records from all hashing alike. */
 function sampleStageOf(oneIn: number): string {
   if (oneIn === 1) return '';
-  const divisor = [0, 1, 2, 3].map((more) => oneIn + more).find((each) => each % 2 !== 0 && each % 5 !== 0);
-  const remainder = `{{ mod (unixEpochNanos __timestamp__) ${divisor} }}`;
+  const time = `(mod (unixEpochNanos __timestamp__) ${PRIME})`;
+  const remainder = `{{ mod (mod (mul ${time} ${time}) ${PRIME}) ${oneIn} }}`;
   return ` | label_format quorate_sample="${remainder}" | quorate_sample="0" | drop quorate_sample`;
 }
 

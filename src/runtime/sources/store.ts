@@ -27,13 +27,17 @@ export interface Scopes {
 
 export interface Job extends FetchRequest {
   /** `nameOf` gets the name of the store. `content` is what the file has, such as `[120, 'record']`. */
-  write(nameOf: (store: string) => string, lines: readonly string[], content: readonly [number, string]): Promise<void>;
+  readonly write: (
+    nameOf: (store: string) => string,
+    lines: readonly string[],
+    content: readonly [number, string],
+  ) => Promise<void>;
   /** See `StoreResult`. */
-  gap(what: string): void;
-  note(sentence: string): void;
-  sampled(sentence: string): void;
+  readonly gap: (what: string) => void;
+  readonly note: (sentence: string) => void;
+  readonly sampled: (sentence: string) => void;
   /** Resolves when the log stores have finished, and says whether one of them had records. */
-  hasLogs(): Promise<boolean>;
+  readonly hasLogs: () => Promise<boolean>;
 }
 
 /** A failure of one store. Its message is a clause. */

@@ -48,7 +48,7 @@ export function createSources({ file, stateDirectory, saveFolder }: SourcesOptio
       const config = await readConfig();
       const key = keyOf(config, scope);
       const folders = expireFetches(directory, Date.now()).filter((each) => each.key === key);
-      // A fetch that is still running, or was killed, has no manifest.
+      // Another process may remove a fetch at any time.
       const kept = (await Promise.all(folders.map(({ path }) => openFetch(path).catch(() => [])))).flat();
       const chosen = choose(kept.map(({ manifest }) => manifest));
       const fetch =

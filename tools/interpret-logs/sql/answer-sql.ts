@@ -224,7 +224,7 @@ function pitfallsOf(sql: string, logs: IndexedLogs): readonly Text[] {
     /\blevel\s*(?:[<>]|BETWEEN\b|(?:=|IN\s*\()[^)]{0,40}'(?:warning|critical|err)')/i.test(sql.replaceAll('<>', '!='))
       ? 'level is text: debug, info, warn, error, fatal or NULL.'
       : '',
-    used.length === 0
+    used.length === 0 || logs.nodes.length === 0
       ? ''
       : text`No ${formatList(used, 'or')} was found in the lines. ${arg('roles')} assigns a field or a pattern.`,
   ];

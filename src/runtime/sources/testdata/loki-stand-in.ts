@@ -23,9 +23,24 @@ const STRING = String.raw`"(?:[^"\\]|\\.)*"`;
 const MATCHER = new RegExp(String.raw`(\w+)(=~|!~|!=|=)(${STRING})`, 'g');
 const SELECTOR = new RegExp(String.raw`^\{(?:[^"}]|${STRING})*\}`);
 const STAGE = new RegExp(
-  String.raw` (?:([|!])~ (${STRING})|\| label_format (\w+)="\{\{ mod \(unixEpochNanos __timestamp__\) (\d+) \}\}" \| \3="0" \| drop \3|\| ((?:\w+[=!]~${STRING}(?: or | and )?)+))`,
+  String.raw` (?:([|!])~ (${STRING})|\| label_format (\w+)="\{\{ ([^}]+) \}\}" \| \3="0" \| drop \3|\| ((?:\w+[=!]~${STRING}(?: or | and )?)+))`,
   'gy',
 );
+
+/** Whether a template of `mod`, `mul` and the timestamp gives 0. Go's integers wrap at 64 bits. */
+function zeroOf(template: string): Test {
+  const words = template.replaceAll('unixEpochNanos __timestamp__', 'ns').match(/\w+/g) ?? [];
+  const parse = (): ((ns: bigint) => bigint) => {
+    const word = words.shift() ?? '';
+    if (word === 'ns') return (ns) => ns;
+    const constant = /^\d+$/.test(word) ? BigInt(word) : undefined;
+    if (constant !== undefined) return () => constant;
+    const [a, b] = [parse(), parse()];
+    return word === 'mod' ? (ns) => a(ns) % b(ns) : (ns) => BigInt.asIntN(64, a(ns) * b(ns));
+  };
+  const evaluate = parse();
+  return ({ ns }) => evaluate(ns) === 0n;
+}
 
 function matchersIn(text: string): Test[] {
   return [...text.matchAll(MATCHER)].map(([, label = '', operator = '', quoted = '']) => {
@@ -43,11 +58,11 @@ function testOf(query: string): Test {
     throw new Error('queries require at least one regexp or equality matcher that does not have an empty-compatible value');
   const stages = [...query.slice(selector.length).matchAll(STAGE)];
   if (selector + stages.map(([all]) => all).join('') !== query) throw new Error(`the stand-in does not know ${query}`);
-  for (const [, sign, quoted, , divisor, filters = ''] of stages) {
+  for (const [, sign, quoted, , template, filters = ''] of stages) {
     const pattern = quoted === undefined ? undefined : new RegExp(JSON.parse(quoted) as string);
     const own = matchersIn(filters);
     if (pattern !== undefined) tests.push(({ line }) => pattern.test(line) === (sign === '|'));
-    else if (divisor !== undefined) tests.push(({ ns }) => ns % BigInt(divisor) === 0n);
+    else if (template !== undefined) tests.push(zeroOf(template));
     else tests.push((entry) => own[filters.includes('" or ') ? 'some' : 'every']((test) => test(entry)));
   }
   return (entry) => tests.every((test) => test(entry));

@@ -1,5 +1,5 @@
 /** An HTTP server on loopback that stands in for a store, or stands before one and injects faults. */
-import { createServer, type IncomingHttpHeaders } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { Agent, request } from 'undici';
 
@@ -28,7 +28,7 @@ export interface TestServer extends AsyncDisposable {
 export async function startTestServer(handle: Handler): Promise<TestServer> {
   const requests: TestServer['requests'][number][] = [];
   let [inFlight, most] = [0, 0];
-  const server = createServer(async (incoming, response) => {
+  const serve = async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
     most = Math.max(most, ++inFlight);
     const { method = '', url = '', headers } = incoming;
     const body = Buffer.concat(await incoming.toArray().catch(() => [])).toString();
@@ -37,7 +37,8 @@ export async function startTestServer(handle: Handler): Promise<TestServer> {
     const reply = await handle(seen);
     inFlight--;
     response.writeHead(reply.status ?? 200, reply.headers).end(reply.body);
-  });
+  };
+  const server = createServer((incoming, response) => void serve(incoming, response));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   return {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
@@ -53,7 +54,8 @@ export async function startTestServer(handle: Handler): Promise<TestServer> {
 
 export function forwardTo(origin: string, ca?: string): Handler {
   const dispatcher = new Agent({ connect: { ca }, keepAliveMaxTimeout: 1000 });
-  return async ({ method, url, headers: { host, connection, 'accept-encoding': _, ...headers }, body }) => {
+  return async ({ method, url, headers: all, body }) => {
+    const headers = { ...all, host: undefined, connection: undefined, 'accept-encoding': undefined };
     const reply = await request(origin + url.pathname + url.search, { method, headers, body: body || null, dispatcher });
     return { status: reply.statusCode, body: await reply.body.text() };
   };
