@@ -6,8 +6,9 @@ import { createPrng } from '../src/kernel/prng.ts';
 import { type RunTest, withTestCommand } from './run-test-command.ts';
 import { type Check, median, type Topic } from './topic.ts';
 
-const BROKERS = 100;
-const TOPICS = 2_000;
+const AUDIT = { brokers: 100, topics: 2_000 };
+/** Each broker has a host of its own. */
+const DRAIN = { brokers: 200, topics: 400, cpuMsMax: 5_000 };
 const PARTITIONS_PER_TOPIC = 50;
 const RACKS = 3;
 const ROUNDS = 3;
@@ -31,23 +32,29 @@ const LAYOUTS: readonly Layout[] = [
 
 export const audit: Topic = {
   name: 'audit',
-  compares: `quorate audit of 100,000 Kafka partitions on ${BROKERS} brokers in ${RACKS} racks, including startup`,
+  compares: `quorate audit of 100,000 Kafka partitions on ${AUDIT.brokers} brokers in ${RACKS} racks, and a drain plan, including startup`,
   run: (note) =>
     withTestCommand(async (run, folder) => {
-      const racks = Array.from({ length: BROKERS }, (_, broker) => `${broker},rack-${broker % RACKS}\n`);
-      await writeFile(join(folder, 'racks.csv'), `broker,rack\n${racks.join('')}`);
-      const measured: Measurement[] = [];
-      for (const layout of LAYOUTS) {
-        note(layout.name);
-        await writeFile(join(folder, 'topics.txt'), describeTopics(layout));
-        measured.push(await measure(run));
-      }
-      const check = (claim: string, field: 'cpuMs' | 'peakMb' | 'tokens', limit: number): Check => ({
+      const measureAll = async (size: Size, input: readonly string[]): Promise<Measurement[]> => {
+        const racks = Array.from(
+          { length: size.brokers },
+          (_, broker) => `${broker},host-${broker},rack-${broker % RACKS}\n`,
+        );
+        await writeFile(join(folder, 'racks.csv'), `broker,host,rack\n${racks.join('')}`);
+        return await Array.fromAsync(LAYOUTS, async (layout) => {
+          note(layout.name);
+          await writeFile(join(folder, 'topics.txt'), describeTopics(layout, size));
+          return await measure(run, input);
+        });
+      };
+      const measured = await measureAll(AUDIT, ['survive=["zone"]']);
+      const drains = await measureAll(DRAIN, ['drain=host']);
+      const check = (claim: string, field: 'cpuMs' | 'peakMb' | 'tokens', limit: number, all = measured): Check => ({
         claim,
-        measured: LAYOUTS.map(
-          ({ name }, index) => `${name}: ${Math.round(measured[index]?.[field] ?? Number.NaN)}`,
-        ).join('; '),
-        holds: measured.every((each) => each[field] <= limit),
+        measured: LAYOUTS.map(({ name }, index) => `${name}: ${Math.round(all[index]?.[field] ?? Number.NaN)}`).join(
+          '; ',
+        ),
+        holds: all.every((each) => each[field] <= limit),
       });
       return {
         rows: [],
@@ -56,9 +63,15 @@ export const audit: Topic = {
           ...Object.fromEntries(LAYOUTS.map(({ name }, index) => [name, measured[index]?.summary ?? ''])),
         },
         checks: [
-          check(`100,000 partitions on ${BROKERS} brokers within ${CPU_MS_MAX} ms of CPU`, 'cpuMs', CPU_MS_MAX),
+          check(`100,000 partitions on ${AUDIT.brokers} brokers within ${CPU_MS_MAX} ms of CPU`, 'cpuMs', CPU_MS_MAX),
           check(`peak memory of at most ${PEAK_MB_MAX} MB`, 'peakMb', PEAK_MB_MAX),
           check(`a brief answer of at most ${BRIEF_TOKENS_MAX} tokens`, 'tokens', BRIEF_TOKENS_MAX),
+          check(
+            `a drain of ${DRAIN.brokers} hosts with 20,000 partitions within ${DRAIN.cpuMsMax} ms of CPU`,
+            'cpuMs',
+            DRAIN.cpuMsMax,
+            drains,
+          ),
         ],
       };
     }, 'call'),
@@ -71,8 +84,10 @@ interface Measurement {
   readonly summary: string;
 }
 
-async function measure(run: RunTest): Promise<Measurement> {
-  const input = ['paths=["topics.txt","racks.csv"]', 'survive=["zone"]', 'response_format=brief'];
+type Size = typeof AUDIT;
+
+async function measure(run: RunTest, question: readonly string[]): Promise<Measurement> {
+  const input = ['paths=["topics.txt","racks.csv"]', ...question, 'response_format=brief'];
   const rounds = [];
   for (let round = 0; round < ROUNDS; round++) rounds.push(await run('audit_cluster', ...input));
   return {
@@ -84,10 +99,10 @@ async function measure(run: RunTest): Promise<Measurement> {
 }
 
 /** The output of `kafka-topics --describe`. */
-function describeTopics({ isRackAware, minIsr, laggingOneIn }: Layout): string {
+function describeTopics({ isRackAware, minIsr, laggingOneIn }: Layout, { brokers, topics }: Size): string {
   const prng = createPrng(1);
   const lines: string[] = [];
-  for (let topic = 0; topic < TOPICS; topic++) {
+  for (let topic = 0; topic < topics; topic++) {
     const name = topic === 0 ? '__consumer_offsets' : `commerce.events.topic-${topic}`;
     lines.push(
       `Topic: ${name}\tTopicId: ${String(topic).padStart(22, 'A')}\tPartitionCount: ${PARTITIONS_PER_TOPIC}\tReplicationFactor: 3\tConfigs: min.insync.replicas=${minIsr}`,
@@ -95,7 +110,7 @@ function describeTopics({ isRackAware, minIsr, laggingOneIn }: Layout): string {
     for (let partition = 0; partition < PARTITIONS_PER_TOPIC; partition++) {
       const replicas: number[] = [];
       while (replicas.length < 3) {
-        const broker = prng.nextInt(BROKERS);
+        const broker = prng.nextInt(brokers);
         if (!replicas.some((other) => (isRackAware ? other % RACKS === broker % RACKS : other === broker)))
           replicas.push(broker);
       }

@@ -28,6 +28,7 @@ import { installChecks } from './install.ts';
 import { installPackages } from './install-packages.ts';
 import { linuxChecks } from './linux.ts';
 import { longWorkChecks } from './long-work.ts';
+import { maintenanceChecks } from './maintenance.ts';
 import { migrationToolChecks } from './migration-tools.ts';
 import { outboxChecks } from './outbox.ts';
 import { packageChecks } from './packages.ts';
@@ -59,6 +60,7 @@ const REAL_SYSTEMS: Readonly<Record<string, (scratch: string, env: Record<string
   recovery: recoveryChecks,
   switchover: switchoverChecks,
   audit: auditChecks,
+  maintenance: maintenanceChecks,
   designs: designChecks,
   'failover-retries': failoverRetryChecks,
   stores: storeChecks,

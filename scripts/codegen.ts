@@ -12,7 +12,7 @@ import { readCases } from '../src/app/evals/cases/read-cases.ts';
 import { createMemoryRunStore } from '../src/runtime/store/memory-run-store.ts';
 import { createInProcessExecutor } from '../src/runtime/threads/in-process-executor.ts';
 import { registry } from '../tools/index.ts';
-import { generateClusterPicture } from './codegen/cluster-picture.ts';
+import { generateClusterPictures } from './codegen/cluster-picture.ts';
 import {
   generateFaultsTable,
   generateLimitsTable,
@@ -61,7 +61,7 @@ emit(generateTestFileSchema());
 emit(generateSourcesSchema());
 for (const file of generatePluginEvals(readCases(`${ROOT}evals/cases`, { names: ['tasks'] }))) emit(file);
 emit(generateAgentTools(registry, read));
-emit(await generateClusterPicture(executor));
+for (const picture of await generateClusterPictures(executor)) emit(picture);
 emit(await generateRaftPicture(executor));
 emit(await generateOutagePicture(executor));
 emit(await generateToolReference(executor, registry, read));

@@ -1,11 +1,18 @@
 /** Phrases for replica groups. */
 
-import type { ReplicaGroup } from '../../src/engines/audit/cluster.ts';
-import { formatList, plural } from '../../src/kernel/format.ts';
+import type { Effect, ReplicaGroup } from '../engines/audit/cluster.ts';
+import { formatList, plural } from '../kernel/format.ts';
+
+export const EFFECT_PHRASES: Readonly<Record<Effect, string>> = {
+  loses_data: 'leaves no up-to-date copy of',
+  stops_reads: 'stops reads and writes of',
+  stops_writes: 'stops writes to',
+  may_lose_writes: 'stops nothing, but can lose the latest writes to',
+};
 
 /** `partition orders-3`, `the master quorum`, or `slots 0-5460`. */
 export function nameGroup({ name, kind }: ReplicaGroup): string {
-  if (name === '') return `the ${kind}`;
+  if (name === '' || name.startsWith('of ')) return `the ${kind} ${name}`.trimEnd();
   return name.startsWith('slots ') ? name : `${kind} ${name}`;
 }
 

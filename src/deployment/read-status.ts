@@ -6,11 +6,12 @@ import type { AbsentSetting } from '../catalog/products/releases.ts';
 import { omitSettings } from '../catalog/products/settings.ts';
 import { releaseInSettings } from '../catalog/products/settings-version.ts';
 import { STATUS_FORMATS } from '../catalog/products/status-formats.ts';
-import type { Cluster, ReplicaGroup } from '../engines/audit/cluster.ts';
+import type { Cluster, ClusterNode, ReplicaGroup } from '../engines/audit/cluster.ts';
 import type { Damage, Listing } from '../engines/audit/status/account.ts';
 import { locateNodes, namesOf } from '../engines/audit/status/locate-nodes.ts';
 import { locationOf, matchingLines, type Source } from '../engines/audit/status/source.ts';
 import type { Findings, StatusFormat } from '../engines/audit/status/status-format.ts';
+import { excerpt, type SeenNode } from '../engines/audit/status/status-format.ts';
 import { type NamedLocation, readPairs, readTopology } from '../engines/audit/status/topology.ts';
 import { type UnreadRange, unreadRanges } from '../engines/audit/status/unread-lines.ts';
 import type { SettingValues } from '../engines/protocols/settings.ts';
@@ -23,6 +24,7 @@ import { configureProduct } from './read-product.ts';
 import { settingsFor, unmodeledByProduct, unreadSettings } from './status-settings.ts';
 
 const GAPS_MAX = 10;
+const SIGNATURE_LINES = 200;
 
 export interface ClusterStatus
   extends Pick<
@@ -39,6 +41,9 @@ export interface ClusterStatus
   readonly cluster: Cluster;
   /** The products whose output was found. */
   readonly products: readonly DeployedProduct[];
+  readonly productOfNode: readonly (DeployedProduct | undefined)[];
+  /** The nodes that a plan will add, with the hosts and zones that the input gives them. They are not in the cluster. */
+  readonly newcomers: readonly ClusterNode[];
   readonly premises: readonly Fact[];
   /** The part of the data that the output covers, if the cluster may hold more and the output is otherwise valid. */
   readonly coveredPart: string | undefined;
@@ -60,24 +65,19 @@ export function readClusterStatus(
   sources: readonly Source[],
   settings: SettingValues,
   locations: readonly NamedLocation[],
+  newNames: readonly string[] = [],
 ): ClusterStatus | undefined {
   const findings = emptyFindings();
-  const found = STATUS_FORMATS.flatMap((format) => readProduct(format, sources, settings, findings) ?? []);
+  const found = STATUS_FORMATS.flatMap((format) =>
+    capturesOf(format, sources).flatMap((capture) => readProduct(format, capture, settings, findings) ?? []),
+  );
   if (found.length === 0) return undefined;
-  const topology = readTopology(sources);
-  const known = new Set([
-    ...findings.nodes.flatMap(namesOf),
-    ...topology.pods.flatMap(({ name, host }) => [name, host]),
-  ]);
-  const ofLocations = [...topology.unused];
-  const pairs = sources.flatMap((source) => readPairs(source, (name) => known.has(name), ofLocations));
-  const located = locateNodes(findings, { ...topology, locations: [...locations, ...topology.locations, ...pairs] });
-  requireNodeLimit(located.length);
-  // Products that share machines often share node names too.
-  const nodes = located.map((node, index) => {
-    const prefix = found.find(({ nodesEnd }) => index < nodesEnd)?.product.id;
-    return found.length > 1 && prefix !== undefined ? { ...node, name: `${prefix}/${node.name}` } : node;
-  });
+  const { located, newcomers, ofLocations } = locate(findings, sources, locations, newNames);
+  const owners = located.map((_, index) => found.find(({ nodesEnd }) => index < nodesEnd));
+  // Clusters that share machines often share node names too.
+  const nodes = located.map((node, index) =>
+    found.length > 1 && owners[index] !== undefined ? { ...node, name: `${owners[index].label}/${node.name}` } : node,
+  );
   const unread = unreadRanges(sources);
   const elided = elisions(sources);
   const mayLackRows = elided.length > 0 || unread.some(({ kind }) => kind === 'row');
@@ -98,6 +98,8 @@ export function readClusterStatus(
   return {
     cluster: { nodes, groups, isIncomplete: gaps.length + damage.length > 0 },
     products: found.map(({ product }) => product),
+    productOfNode: owners.map((owner) => owner?.product),
+    newcomers,
     premises: found.flatMap(({ product }) => withRelease(product.facts, product.versions)),
     gaps: unique(gaps).slice(0, GAPS_MAX),
     coveredPart:
@@ -127,6 +129,29 @@ export function readClusterStatus(
   };
 }
 
+function locate(
+  findings: Findings,
+  sources: readonly Source[],
+  locations: readonly NamedLocation[],
+  newNames: readonly string[],
+) {
+  const topology = readTopology(sources);
+  const known = new Set([
+    ...findings.nodes.flatMap(namesOf),
+    ...newNames,
+    ...topology.pods.flatMap(({ name, host }) => [name, host]),
+  ]);
+  const ofLocations = [...topology.unused];
+  const pairs = sources.flatMap((source) => readPairs(source, (name) => known.has(name), ofLocations));
+  const seen = findings.nodes.length;
+  const added = newNames.filter((name) => !findings.nodes.some((node) => namesOf(node).includes(name)));
+  findings.nodes.push(...added.map((name) => ({ name, role: 'new', state: 'up' as const })));
+  const located = locateNodes(findings, { ...topology, locations: [...locations, ...topology.locations, ...pairs] });
+  const newcomers = located.splice(seen, added.length).map((node) => ({ ...node, state: 'up' as const }));
+  requireNodeLimit(located.length);
+  return { located, newcomers, ofLocations };
+}
+
 function emptyFindings(): Findings {
   return {
     nodes: [],
@@ -144,8 +169,29 @@ function emptyFindings(): Findings {
   };
 }
 
+interface Capture {
+  readonly sources: readonly Source[];
+  /** Names the cluster, if the product has several. */
+  readonly folder?: string;
+}
+
+/** Output of one product in several folders is of several clusters. They share the files of all other folders. */
+function capturesOf({ signature }: StatusFormat, sources: readonly Source[]): Capture[] {
+  const folderOf = ({ name }: Source): string => name.replace(/[^\\/]*$/, '');
+  if (new Set(sources.map(folderOf)).size < 2) return [{ sources }];
+  const isOutput = ({ name, lines }: Source): boolean =>
+    name !== 'text' && signature.test(lines.slice(0, SIGNATURE_LINES).join('\n'));
+  const folders = [...new Set(sources.filter(isOutput).map(folderOf))];
+  if (folders.length < 2) return [{ sources }];
+  const names = folders.map((folder) => excerpt(/([^\\/]+)[\\/]$/.exec(folder)?.[1] ?? '.'));
+  return folders.map((folder, at) => ({
+    sources: sources.filter((source) => folderOf(source) === folder || !folders.includes(folderOf(source))),
+    folder: new Set(names).size === names.length ? (names[at] as string) : excerpt(folder.slice(0, -1)),
+  }));
+}
+
 /** Appends to `findings`, and describes the additions. Returns undefined if the sources name no node of the product. */
-function readProduct(format: StatusFormat, sources: readonly Source[], settings: SettingValues, findings: Findings) {
+function readProduct(format: StatusFormat, { sources, folder }: Capture, settings: SettingValues, findings: Findings) {
   const { nodes, groups, scopes } = findings;
   const before = { nodes: nodes.length, groups: groups.length, scopes: scopes.length };
   let ofSettings: readonly Damage[] = [];
@@ -159,14 +205,21 @@ function readProduct(format: StatusFormat, sources: readonly Source[], settings:
   });
   requireNodeLimit(nodes.length);
   if (account === undefined || nodes.length === before.nodes) return undefined;
+  if (folder !== undefined)
+    for (let at = before.nodes; at < nodes.length; at++) nodes[at] = { ...(nodes[at] as SeenNode), cluster: folder };
+  const labeled = (group: ReplicaGroup): ReplicaGroup => ({
+    ...group,
+    name: group.name === '' ? `of ${folder}` : `${group.name} of ${folder}`,
+  });
   return {
     format,
+    label: folder ?? format.product,
     product: (configured ?? configureProduct(productOf(format), format.product, settings)).product,
     account,
     ofSettings,
     absent: configured?.absent ?? [],
     nodesEnd: nodes.length,
-    groups: groups.slice(before.groups),
+    groups: folder === undefined ? groups.slice(before.groups) : groups.slice(before.groups).map(labeled),
     hasScope: scopes.length > before.scopes,
   };
 }

@@ -4,6 +4,7 @@
  */
 
 import { formatSettings } from '../../src/catalog/products/settings.ts';
+import { describeExposure, describePauses, listSteps } from '../../src/deployment/plan/describe-plan.ts';
 import type { DecidingDefault } from '../../src/deployment/survival/alternatives.ts';
 import {
   describeAssumed,
@@ -21,12 +22,19 @@ import { describeRecovery, describeRemedy } from '../../src/deployment/survival/
 import { describeSizes, describeTolerance } from '../../src/deployment/survival/describe-sizes.ts';
 import {
   describeProductChange,
+  obstacleOf,
   type ProductChange,
   productChangeOf,
 } from '../../src/deployment/survival/product-change.ts';
 import { type Property, survivesZoneLoss } from '../../src/deployment/survival/properties.ts';
-import { domainAssumptions, domainKind, requiredKinds } from '../../src/deployment/survival/requirements.ts';
+import {
+  domainAssumptions,
+  domainKind,
+  requiredFailures,
+  requiredKinds,
+} from '../../src/deployment/survival/requirements.ts';
 import { listNames, withAdjacentRemedy } from '../../src/deployment/wording.ts';
+import { isExposed } from '../../src/engines/audit/plan/check-plan.ts';
 import { type Additions, type Answer, mergeAdditions, minor, present } from '../../src/kernel/answer.ts';
 import { formatList, plural, toSentence } from '../../src/kernel/format.ts';
 import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
@@ -229,6 +237,7 @@ function jointQuorumDraft(analysis: Analysis): Draft {
     : 'The change is safe with joint quorums, which need a majority of the old and of the new members';
   const notes = mergeAdditions(
     isOneStep ? { facts: [duringChange(findings)] } : membershipNotes(findings),
+    isOneStep ? undefined : describeOrder(analysis, false),
     siteNotes(analysis),
   );
   return { ...notes, outcome: text`${safety}${requirementSuffix(analysis)}` };
@@ -255,12 +264,43 @@ function duringChange(findings: QuorumFindings): string {
 function productChangeDraft(analysis: Analysis, change: ProductChange): Draft {
   const { findings, properties } = analysis;
   const { outcome, ...notes } = describeProductChange(change, findings.now);
-  // The sizes describe joint quorums, which neither a blocked change nor a sequence of single changes uses.
   const isPossible = properties.every(({ kind, holds }) => kind !== 'change' || holds);
+  const order = obstacleOf(change, findings.now) === undefined ? describeOrder(analysis, !isPossible) : undefined;
+  // The other results are for joint quorums, which a sequence of single changes does not use.
+  if (!isPossible && findings.order !== undefined) return { ...mergeAdditions(notes, order), outcome };
   const facts = [isPossible || properties.some(({ kind }) => kind === 'failures') ? duringChange(findings) : undefined];
   const failed = listText(predicates(analysis, false));
   const suffix = isPossible ? requirementSuffix(analysis) : failed && text`. The cluster also ${failed}`;
-  return { ...mergeAdditions(notes, { facts }, siteNotes(analysis)), outcome: text`${outcome}${suffix}` };
+  return { ...mergeAdditions(notes, order, { facts }, siteNotes(analysis)), outcome: text`${outcome}${suffix}` };
+}
+
+function describeOrder({ request, findings: { order } }: Analysis, isRemedy: boolean): Additions {
+  if (order === undefined)
+    return { remedy: isRemedy ? 'Change one voter at a time, and let each change finish.' : undefined };
+  const { subject, checker, steps, isOptimal, unplaced } = order;
+  const [remedy, pauses] = [`Use this order: ${listSteps(steps, 'steps')}`, describePauses(subject, steps)];
+  const survived = formatList([...new Set(checker.survival.losses.map(({ kind }) => kind))], 'or');
+  const fewest = isOptimal
+    ? `No order has fewer such steps${steps.some((each) => isExposed(each) && each.step.action === 'move-leader') ? ', apart from moving the leader' : ''}.`
+    : 'The search for an order with fewer such steps did not finish.';
+  const exposure = steps.some(isExposed)
+    ? `${toSentence(describeExposure(order, steps))} ${fewest}`
+    : unplaced === undefined
+      ? survived && `Every state of that order survives the loss of any ${survived}.`
+      : `The order may have exposed steps, because ${unplaced}.`;
+  const isLeaderOpen = steps.some(
+    ({ step, before }) => step.action === 'move-leader' && before.leaders[0] === undefined,
+  );
+  const details = [
+    isLeaderOpen
+      ? 'The leader is not given, so the order moves it to a member that stays. Skip that step if such a member leads.'
+      : '',
+    subject.model.voting?.learnersMax === 1 ? `${request.product?.title} allows one learner at a time by default.` : '',
+    requiredFailures(request) > 1 ? 'The order is checked for one further failure only.' : '',
+  ];
+  return mergeAdditions(isRemedy ? { remedy, conditions: [exposure] } : { facts: [remedy, exposure] }, pauses, {
+    details,
+  });
 }
 
 /** The single losses that stop a healthy cluster, and that the request does not require it to survive. */

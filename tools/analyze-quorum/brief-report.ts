@@ -5,6 +5,7 @@
  * because among identical nodes any set of the right size is a quorum. The strategy is included only if the request
  * describes a workload.
  */
+import { briefPlan } from '../../src/deployment/plan/judge-plan.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { roundSignificantDeep } from '../../src/kernel/rounding.ts';
 import { asksForLoad, asksForStrategy, hasCapacities } from './describe-strategy.ts';
@@ -23,7 +24,8 @@ const NAMES_MAX = 16;
 const EXPRESSION_CHARACTERS_MAX = 200;
 
 export function briefQuorumReport(report: Omit<AnyQuorumReport, Prose>, request: QuorumRequest): Brief<Fields> {
-  if (!hasQuorums(report)) return { failure_tolerance: report.failure_tolerance };
+  const plan = report.plan && briefPlan(report.plan);
+  if (!hasQuorums(report)) return { failure_tolerance: report.failure_tolerance, plan };
   const { feasible, resilience, certificate, search, durability, membership, strategy, availability } = report;
   return {
     checks: failedChecks(report),
@@ -37,6 +39,7 @@ export function briefQuorumReport(report: Omit<AnyQuorumReport, Prose>, request:
     intersection: briefIntersection(report.intersection),
     resilience: defined({ ...resilience, fatal: resilience.fatal.length > NAMES_MAX ? undefined : resilience.fatal }),
     membership: membership && { one_step_is_safe: membership.one_step_is_safe, rule: membership.rule },
+    plan,
     strategy: strategy && briefStrategy(strategy, request),
     certificate: certificate?.verified === false ? { verified: false, bound: certificate.bound } : undefined,
     search: search && defined({ exhaustive: search.exhaustive, stopped_by: search.stopped_by }),

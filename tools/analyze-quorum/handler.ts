@@ -4,6 +4,8 @@ import { reference } from '../../src/catalog/knowledge/bibliography.ts';
 import { settingsOfChoices } from '../../src/deployment/deciding-settings.ts';
 import { quorumDiagram } from '../../src/deployment/picture/cluster-diagram.ts';
 import { drawCluster } from '../../src/deployment/picture/draw-cluster.ts';
+import { planReport } from '../../src/deployment/plan/judge-plan.ts';
+import { planDiagram } from '../../src/deployment/plan/plan-diagram.ts';
 import { deploymentReport } from '../../src/deployment/report.ts';
 import { decidingDefaults } from '../../src/deployment/survival/alternatives.ts';
 import { settingsDecidingSurvival, survivalVerdict } from '../../src/deployment/survival/assumed-values.ts';
@@ -28,6 +30,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import { isCustomized } from './brief-report.ts';
+import { orderOfChange, reportOfPlan } from './change-plan.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
 import { asksForLoad, describeStrategy, isStrategyOptional, strategyOf } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
@@ -56,6 +59,7 @@ export function handleAnalyzeQuorum(
   progress: Progress,
   options: AnalysisOptions = {},
 ): QuorumResult {
+  if (request.plan !== undefined) return reportOfPlan(request, request.plan, budget);
   return unavailableReport(request) ?? analyzeModel(request, budget, progress, options);
 }
 
@@ -98,6 +102,7 @@ function analyzeModel(
     durability: request.durability === undefined ? undefined : describeDurability(request.durability),
     search: searched?.search,
     now,
+    order: orderOfChange(request, budget),
     keepsWrites: request.no_write_loss ? keepsWrites(request, model, structure) : undefined,
     decidingSettings,
     defaults: decidingDefaults(model, request, decidingSettings),
@@ -119,7 +124,7 @@ function searchProgress(progress: Progress): Progress {
 }
 
 function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResult {
-  const { model, structure, strategy, availability, durability, search, now } = findings;
+  const { model, structure, strategy, availability, durability, search, now, order } = findings;
   const { membership } = model;
   return {
     ...verdictOf(request, findings),
@@ -128,7 +133,14 @@ function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResul
     node_count: model.system.nodes.length,
     formula: model.formula,
     ...structure,
-    ...defined({ now, restart: restartOf(model, request), membership, search, durability }),
+    ...defined({
+      now,
+      restart: restartOf(model, request),
+      membership,
+      plan: order && planReport(order),
+      search,
+      durability,
+    }),
     ...defined({ availability: availability && describeAvailability(availability) }),
     ...defined({
       premises: premisesOf(request, findings),
@@ -136,6 +148,6 @@ function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResul
     }),
     evidence: gatherQuorumEvidence(findings),
     references: [...new Set(model.references)].map((id) => reference(id)),
-    draw: drawCluster(() => quorumDiagram(request, findings)),
+    draw: drawCluster(() => (order === undefined ? quorumDiagram(request, findings) : planDiagram(order))),
   };
 }

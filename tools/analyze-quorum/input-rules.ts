@@ -7,6 +7,7 @@ import { isModeled, omitSettings } from '../../src/catalog/products/settings.ts'
 import type { Deployment } from '../../src/deployment/deployment.ts';
 import { flagInvalidTimers } from '../../src/deployment/failover.ts';
 import { DEFAULT_NODE_COUNT } from '../../src/deployment/members.ts';
+import { parseSteps } from '../../src/deployment/plan/read-steps.ts';
 import { readDeployment } from '../../src/deployment/read.ts';
 import { unmodeledName } from '../../src/deployment/read-product.ts';
 import { survivalVerdict, withholdAssumed } from '../../src/deployment/survival/assumed-values.ts';
@@ -16,14 +17,15 @@ import { topicsOf } from '../../src/deployment/survival/requirements.ts';
 import { assumingVerdict } from '../../src/deployment/survival/verdict.ts';
 import { decisiveAmong, requireModeled, volatileSettingsOf } from '../../src/deployment/unmodeled-settings.ts';
 import { describeVolatile, listSettings, unusedSettings } from '../../src/deployment/wording.ts';
+import { changesMembers } from '../../src/engines/audit/plan/plan-model.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
-import { attempt } from '../../src/kernel/failure.ts';
+import { attempt, fail } from '../../src/kernel/failure.ts';
 import { type Adjustment, type Adjustments, applyInputRules, type InputRule } from '../../src/kernel/input-rules.ts';
-import { arg, text } from '../../src/kernel/text.ts';
+import { arg, call, text } from '../../src/kernel/text.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import { failOnUnusedArgument, rejectContradictions } from './contradictions.ts';
 import { NAME_RULES } from './informal-names.ts';
-import type { QuorumArguments, QuorumRequest } from './schema.ts';
+import { type QuorumArguments, type QuorumRequest, quorumRequestSchema } from './schema.ts';
 
 type Adjusted = Adjustment<QuorumArguments> | undefined;
 
@@ -33,11 +35,49 @@ export const QUORUM_INPUT_RULES = [
   omitRedundantArguments,
   read,
   declineUnmodeledChange,
-  rejectContradictions,
-  ...NAME_RULES,
+  restrictPlan,
+  ...[rejectContradictions, ...NAME_RULES].map(unlessPlan),
   classifySettings,
-  withholdAssumed,
+  unlessPlan(withholdAssumed),
 ] satisfies InputRule<QuorumArguments>[];
+
+/** A plan resolves its own names, and checks its own omitted settings. */
+function unlessPlan(rule: InputRule<QuorumRequest>): InputRule<QuorumRequest> {
+  return (request, ...rest) => (request.plan === undefined ? rule(request, ...rest) : undefined);
+}
+
+const PLAN_ARGUMENTS =
+  /^(?:plan|system|product|settings|nodes|node_count|sites|zones|down|behind|survive|no_write_loss|include|time_limit_ms|response_format)$/;
+
+function restrictPlan(request: QuorumRequest): Adjusted {
+  const { plan, product } = request;
+  if (plan === undefined) return undefined;
+  const { enabledBy: flag } = product?.reconfiguration ?? {};
+  if (product !== undefined && product.reconfiguration === undefined)
+    return {
+      undecided: {
+        reason: `There is no verdict, because a plan for ${product.name} depends on its real placement and roles.`,
+      },
+      remedy: text`Pass the plan and the status output to ${call('audit_cluster')}, or check one state with ${arg('down')}.`,
+    };
+  const defaults: Readonly<Record<string, unknown>> = quorumRequestSchema.parse({});
+  const [other] =
+    Object.entries(request).find(([name, value]) => !PLAN_ARGUMENTS.test(name) && value !== defaults[name]) ?? [];
+  if (other !== undefined)
+    fail('input/conflict', {
+      message: `plan and ${other} are both given`,
+      path: other,
+      expected: 'a plan with system, settings, the nodes, down, behind, survive and no_write_loss',
+      nextStep: text`Omit ${arg(other)}. To require surviving one more failure, add ${arg('survive', ['node'])}.`,
+    });
+  if (flag === undefined || product?.values[flag] === true || !parseSteps(plan).some(changesMembers)) return undefined;
+  return {
+    undecided: {
+      reason: `There is no verdict, because ${product?.title} changes its members at run time only with ${flag}=true.`,
+    },
+    remedy: 'Enable it, and pass it as a setting.',
+  };
+}
 
 const MAJORITY_PROTOCOL = /^(?:raft|(?:multi.?)?paxos|zab|majority|generic)$/i;
 
@@ -139,7 +179,7 @@ function read(args: QuorumArguments, budget: Budget): Adjustments<QuorumRequest>
     sizeArgument: 'node_count',
     named: [...down, ...behind],
     usualSize: usualSize(args),
-    keepsLayout: args.membership_change !== undefined,
+    keepsLayout: (args.membership_change ?? args.plan) !== undefined,
     verdictOf,
   });
   return [{ change: deployment }, ...notes, deployment.product && flagInvalidTimers(deployment.product)];
@@ -155,6 +195,7 @@ function classifySettings(request: QuorumRequest, budget: Budget): Adjustments<Q
   const isViolatedAnyway =
     decisive.length > 0 &&
     decisive.every(({ topic }) => topic === 'durability') &&
+    request.plan === undefined &&
     assumingVerdict(request, budget) === 'violated';
   if (decisive.length > 0 && !isViolatedAnyway) return [requireModeled(product, product.otherSettings, topics)];
   const weakening = decisive.map(({ name }) => name);

@@ -11,13 +11,13 @@ const change = (system: string, from: string, to: string, down = '') => ({
 });
 
 test.each([
-  [change('mongodb', 'a', 'abc'), 'violated', /one voter at a time.*add b, add c\./],
+  [change('mongodb', 'a', 'abc'), 'violated', /one voter at a time.*add b, wait, add c, wait\./],
   [change('mongodb', 'abc', 'abcd', 'c'), 'holds', /^MongoDB can make this change in one step/],
-  [change('mongodb', 'abcdefg', 'abcdefh'), 'violated', /remove g, add h\./],
+  [change('mongodb', 'abcdefg', 'abcdefh'), 'violated', /remove g, add h, wait\./],
   [change('mongodb', 'abcdefg', 'abcdefgh'), 'violated', /at most 7/],
   [change('etcd', 'abc', 'abcd'), 'holds', /votes only after it has caught up/],
   [change('etcd', 'a', 'ab', 'b'), 'violated', /^The change would stop writes.*already added/],
-  [change('etcd', 'abc', 'abd', 'c'), 'violated', /remove c, add d\./],
+  [change('etcd', 'abc', 'abd', 'c'), 'violated', /remove c, add-learner d, wait, promote d\./],
   [change('etcd', 'abcde', 'abcdef', 'e'), 'violated', /etcd before 3\.5\.30 and 3\.6\.11 rejects a new member/],
   [change('etcd', 'abc', 'abcd', 'c'), 'violated', /^By default, etcd rejects a new member(?!.*survives)/],
   [change('pd', 'abcde', 'abcdef', 'e'), 'violated', /rejects a new member/],

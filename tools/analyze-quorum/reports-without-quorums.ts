@@ -11,10 +11,10 @@ import { type Verdict, violated, type WithVerdict } from '../../src/kernel/verdi
 import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import type { AnyQuorumReport, QuorumRequest } from './schema.ts';
 
-type Report = WithVerdict<Omit<AnyQuorumReport, 'reproduce'>> & { readonly draw: Draw };
+export type ReportWithoutQuorums = WithVerdict<Omit<AnyQuorumReport, 'reproduce'>> & { readonly draw: Draw };
 
 /** Returns undefined unless the settings need more replicas than the cluster has. */
-export function unavailableReport(request: QuorumRequest): Report | undefined {
+export function unavailableReport(request: QuorumRequest): ReportWithoutQuorums | undefined {
   const model = request.product === undefined ? undefined : attempt(() => modelOf(request));
   if (model?.ok !== false || !needsMoreReplicas(model.failure)) return undefined;
   const { message, expected: formula = '', nextStep } = model.failure;
@@ -33,7 +33,7 @@ export function unavailableReport(request: QuorumRequest): Report | undefined {
   };
 }
 
-export function fieldsWithoutQuorums(request: QuorumRequest): Omit<Report, keyof Verdict> {
+export function fieldsWithoutQuorums(request: QuorumRequest): Omit<ReportWithoutQuorums, keyof Verdict> {
   return {
     checks: {},
     node_count: nodesOfRequest(request)?.length ?? request.replication_factor ?? DEFAULT_NODE_COUNT,

@@ -29,6 +29,7 @@ import {
   trailingFields,
   verdictSchema,
 } from '../../src/runtime/schemas/common-fields.ts';
+import { planField, planSchema } from '../../src/runtime/schemas/plan.ts';
 import {
   deploymentField,
   downField,
@@ -133,6 +134,7 @@ export const quorumRequestSchema = z.strictObject({
     .optional()
     .describe('[rows, columns] of a grid, [phase 1, phase 2] of flexible_paxos.'),
   membership_change: listedAs('object', membershipChange).optional().describe('E.g. {from: [a, b], to: [b, c]}.'),
+  plan: planField.describe('As in audit_cluster.'),
   read_fraction: terse(probability.optional().describe('Default 0.5.')),
   workload: terse(
     z.array(workloadSchema).min(1).max(64).optional().describe('Several read fractions, e.g. [{"read_fraction":0.9}].'),
@@ -279,6 +281,7 @@ export const quorumReportSchema = z.object({
     .describe('Quorum intersection, with a counterexample for each violation.'),
   resilience: resilienceSchema.optional().describe('Failures survived, starting with all nodes up.'),
   membership: membershipSchema.optional().describe('The membership change.'),
+  plan: planSchema.optional().describe("The caller's plan, or the safest order of the membership change."),
   strategy: strategySchema.optional().describe('The optimal strategy.'),
   certificate: certificateSchema.optional().describe('Proof of the optimum.'),
   search: z

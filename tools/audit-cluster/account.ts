@@ -6,13 +6,18 @@ import { formatList, plural } from '../../src/kernel/format.ts';
 import type { Audit } from './audit.ts';
 
 /** ` (for the 3 listed nodes and the 6 listed partitions)`, or nothing if every list is proven complete. */
-export function scopeOf({ unproven, cluster }: Audit): string {
+export function scopeOf(audit: Audit): string {
+  const lists = unprovenLists(audit);
+  return lists && ` (for ${lists})`;
+}
+
+export function unprovenLists({ unproven, cluster }: Audit): string {
   const nodes = cluster.nodes.filter(({ isPlaceholder }) => isPlaceholder !== true).length;
   const lists = [
     ...(nodes > 0 && unproven.length > 0 ? [plural(nodes, 'listed node')] : []),
     ...unproven.flatMap(({ groups }) => groups ?? []),
   ];
-  return lists.length === 0 ? '' : ` (for ${formatList(lists.map((list) => `the ${list}`))})`;
+  return formatList(lists.map((list) => `the ${list}`));
 }
 
 /** The answer quotes this many of the reasons for incomplete input. */

@@ -4,16 +4,18 @@ import { describeAbsent, describeVolatile, unusedSettings, withAdjacentRemedy } 
 import { DOMAIN_KINDS, type DomainKind, isOutage } from '../../src/engines/audit/impact.ts';
 import { type Answer, present } from '../../src/kernel/answer.ts';
 import { capitalize, formatList, plural, toSentence } from '../../src/kernel/format.ts';
-import { call, type Text, text } from '../../src/kernel/text.ts';
-import { confirmationSteps, GAPS_QUOTED_MAX, gapsOf, harmlessInput, scopeOf } from './account.ts';
+import { call, joinText, type Text, text } from '../../src/kernel/text.ts';
+import { confirmationSteps, GAPS_QUOTED_MAX, gapsOf, harmlessInput, scopeOf, unprovenLists } from './account.ts';
 import type { Audit } from './audit.ts';
 import { type Check, describeDecisiveSettings } from './checks.ts';
 import { describeNow, describeRestartPlan, namesIn, predictionsOf } from './describe-cluster.ts';
+import { describeMaintenance } from './describe-maintenance.ts';
+import type { Maintenance } from './maintenance.ts';
 import type { AuditRequest } from './schema.ts';
 
 /** The first sentence, and what it covers, so that no fact repeats it. */
 interface Opening {
-  readonly outcome: string;
+  readonly outcome: Text;
   readonly remedy?: Text | undefined;
   /** The name of the check whose prediction it has; `available_now` for the current state. */
   readonly states?: string;
@@ -26,6 +28,7 @@ export function answerOf(
   audit: Audit,
   checks: readonly Check[],
   kinds: readonly DomainKind[],
+  maintenance: Maintenance | undefined,
 ): Answer {
   const isStopped = isOutage(audit.now.outcome);
   // Every prediction depends on a decisive setting.
@@ -35,8 +38,12 @@ export function answerOf(
   const { warnings = [], plan } = isStopped || !canPredict ? {} : describeRestartPlan(audit);
   const failed = checks.find(({ status }) => status === 'violated');
   const isUnknown = failed === undefined && checks.some(({ status }) => status === 'unknown');
-  const { outcome, remedy, states } =
-    failed !== undefined
+  const planned = maintenance && describeMaintenance(maintenance, audit);
+  const asked = checks.find(({ name }) => name === 'plan' || name === 'drain');
+  const leads = asked !== undefined && planned !== undefined && !isUnknown && (failed ?? asked) === asked;
+  const { outcome, remedy, states } = leads
+    ? openWithPlan(planned, asked, audit, checks)
+    : failed !== undefined
       ? violation(failed, audit, checks, predictions)
       : isUnknown
         ? uncertainty(audit, checks)
@@ -48,7 +55,7 @@ export function answerOf(
   const [decisiveCaveats, otherCaveats] =
     failed !== undefined && audit.unseenQuorums.length > 0 ? [[], audit.caveats] : [audit.caveats, []];
   const isHolding = failed === undefined && !isUnknown;
-  const isAsked = { hosts: request.survive?.includes('host') === true };
+  const isAsked = { hosts: request.survive?.includes('host') === true || request.drain === 'host' };
   const absent = describeAbsent(audit.absentSettings);
   const premises = audit.premisesOfChecks;
   return withAdjacentRemedy({
@@ -60,33 +67,47 @@ export function answerOf(
       ...audit.headlines,
       describeVolatile(audit.volatileSettings),
       ...audit.provisos,
+      ...present(asked && planned?.conditions),
       ...decisiveGaps,
       canPredict || isUnknown ? undefined : `No loss is predicted, because ${describeDecisiveSettings(audit)}.`,
-      ...(isHolding ? warnings : []),
+      ...(isHolding && !leads ? warnings : []),
       ...decisiveCaveats,
       ...premises.filter(({ decides }) => isAsked[decides]).map(({ sentence }) => sentence),
     ],
     facts: [
-      ...(isHolding ? [] : warnings),
+      leads ? undefined : planned && joinText([planned.outcome, planned.remedy]),
+      ...present(asked && planned?.facts),
+      ...(isHolding || leads ? [] : warnings),
       states === 'available_now' || !isUnknown ? undefined : `${subject}: ${state}.`,
-      ...[...predictions].map(([name, clause]) => (name === states ? undefined : toSentence(clause))),
+      ...[...predictions].map(([name, clause]) =>
+        name === states || (leads && !checks.some((each) => each.name === name)) ? undefined : toSentence(clause),
+      ),
       states === 'available_now' ? undefined : `${subject}: ${state}.`,
-      plan,
+      asked === undefined ? plan : undefined,
     ],
     ignored: [...unusedSettings(audit.unusedSettings), ...harmlessInput(audit)],
     details: [
+      ...(asked === undefined ? [...present(planned?.conditions), ...present(planned?.facts)] : []),
+      ...present(planned?.details),
       ...otherCaveats,
       ...audit.assumptions,
       ...present(absent.details),
       ...premises.map(({ sentence }) => sentence),
     ],
     nextSteps: [
-      (audit.restart?.batches.length ?? 0) > 1
+      ...present(planned?.nextSteps),
+      (audit.restart?.batches.length ?? 0) > 1 && planned === undefined
         ? 'Before each restart batch, wait until all replicas are in sync, and audit again.'
         : undefined,
       ...confirmationSteps(audit),
     ],
   });
+}
+
+function openWithPlan({ outcome, remedy }: Answer, asked: Check, audit: Audit, checks: readonly Check[]): Opening {
+  const lists = asked.status === 'holds' ? unprovenLists(audit) : '';
+  const others = describeOtherChecks(checks.filter((each) => each !== asked));
+  return { outcome: joinText([outcome, ...others, lists && `This covers ${lists}.`]), remedy };
 }
 
 function subjectsOf(checks: readonly Check[], status: Check['status']): string {

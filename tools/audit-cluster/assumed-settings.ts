@@ -30,14 +30,14 @@ export interface CheckedAudit {
 const REPEATED_TEXT_MAX = 4_000;
 
 /** Repeats the audit for the other values of the assumed settings. */
-export function checkAudit(request: AuditRequest, run: (request: AuditRequest) => Audit): CheckedAudit {
+export function checkAudit(request: AuditRequest, run: (request: AuditRequest, first?: Audit) => Audit): CheckedAudit {
   const result = run(request);
   const checks = checksOf(request, result);
   const audits = new Map([['{}', result]]);
   const auditWith = (choices: readonly Choice[]): Audit => {
     const settings = changedSettings(choices);
     const key = JSON.stringify(settings);
-    const audit = audits.get(key) ?? run(withValues(request, settings));
+    const audit = audits.get(key) ?? run(withValues(request, settings), result);
     audits.set(key, audit);
     return audit;
   };

@@ -1,10 +1,12 @@
 /** Runs the audit of a cluster: the current risk, the impact of each loss, and the restart plan. */
+
 import { outageTopics, volatileSettings } from '../../src/catalog/products/decisive-settings.ts';
+import { createNameResolver } from '../../src/deployment/domain-names.ts';
 import { flagInvalidTimers } from '../../src/deployment/failover.ts';
+import { parseSteps } from '../../src/deployment/plan/read-steps.ts';
 import type { ClusterStatus } from '../../src/deployment/read-status.ts';
 import { splitTimers } from '../../src/deployment/timers.ts';
 import { decisiveAmong } from '../../src/deployment/unmodeled-settings.ts';
-import type { Cluster } from '../../src/engines/audit/cluster.ts';
 import {
   type CurrentRisk,
   createLossEvaluator,
@@ -16,10 +18,10 @@ import {
   type Impact,
   isOutage,
 } from '../../src/engines/audit/impact.ts';
+import { changesMembers } from '../../src/engines/audit/plan/plan-model.ts';
 import { planRestart, type RestartPlan } from '../../src/engines/audit/restart-batches.ts';
 import { type Budget, subBudget } from '../../src/kernel/budget.ts';
-import { closestName } from '../../src/kernel/closest-name.ts';
-import { fail, renderReceived } from '../../src/kernel/failure.ts';
+import { type Maintenance, planMaintenance } from './maintenance.ts';
 import type { AuditRequest } from './schema.ts';
 
 export interface Loss extends FailureDomain, Impact {}
@@ -40,15 +42,16 @@ export interface Audit extends ClusterStatus, Impacts {
   /** The impacts on `coveredPart` alone; without it, the same as for the cluster. */
   readonly onCoveredPart: Impacts;
   readonly restart: RestartPlan | undefined;
+  readonly maintenance: Maintenance | undefined;
   /** The names in `down`, each with the node that it was assumed to mean, if it matched only by its number. */
   readonly downLabels: readonly string[];
 }
 
 /** Bounds the search for a plan with fewer batches than the greedy one. */
 const RESTART_STEPS = 5_000_000;
-const LISTED_NAMES_MAX = 20;
 
-export function audit(status: ClusterStatus, request: AuditRequest, budget: Budget): Audit {
+/** `earlier` is the audit of the same input with other settings. */
+export function audit(status: ClusterStatus, request: AuditRequest, budget: Budget, earlier?: Audit): Audit {
   const { down = [] } = request;
   const { cluster, coveredPart } = status;
   const evaluate = createLossEvaluator(coveredPart === undefined ? cluster : { ...cluster, isIncomplete: false });
@@ -57,12 +60,8 @@ export function audit(status: ClusterStatus, request: AuditRequest, budget: Budg
     domains
       .filter((domain) => domain.kind === kind && domain.nodes.some((node) => cluster.nodes[node]?.state !== 'down'))
       .map((domain) => ({ ...domain, ...evaluate(domain.nodes, domain.unplaced) }));
-  const requested = down.map((name, position) => {
-    const named = domainsNamed(name, domains, cluster);
-    if (named.length > 0) return { label: name, domains: named };
-    const numbered = nodeNumbered(name, domains, cluster) ?? failOnName(name, position, domains);
-    return { label: `${name} (assumed to be node ${numbered.name})`, domains: [numbered] };
-  });
+  const resolve = createNameResolver(cluster);
+  const requested = down.map((name, position) => resolve(name, `down[${position}]`));
   const stopped = requested.flatMap((each) => each.domains);
   const stoppedNodes = stopped.flatMap(({ nodes }) => nodes);
   const losses = { node: lossesOf('node'), host: lossesOf('host'), zone: lossesOf('zone') };
@@ -89,6 +88,7 @@ export function audit(status: ClusterStatus, request: AuditRequest, budget: Budg
     onCoveredPart: { losses, ifDown },
     losses: { node: lossesOnCluster('node'), host: lossesOnCluster('host'), zone: lossesOnCluster('zone') },
     ifDown: ifDown && onCluster(ifDown, stoppedNodes),
+    maintenance: planMaintenance(status, request, budget, earlier?.maintenance),
     downLabels: requested.map(({ label }) => label),
     restart:
       settings.volatileSettings.length > 0 || status.products.some(flagInvalidTimers)
@@ -102,6 +102,7 @@ function sortSettings(
   request: AuditRequest,
 ): Pick<Audit, 'decisiveSettings' | 'unusedSettings' | 'volatileSettings'> {
   const topics = outageTopics(request.no_write_loss);
+  if (parseSteps(request.plan ?? []).some(changesMembers)) topics.push('reconfiguration');
   const decisive = new Set(
     [...unmodeledSettings].flatMap(([id, settings]) =>
       decisiveAmong(products.find((each) => each.id === id) ?? { id }, settings, topics).map(({ name }) => name),
@@ -128,35 +129,4 @@ function safeRestartPlan(status: ClusterStatus, budget: Budget): RestartPlan | u
 /** A quorum that the input omits may consist of the listed nodes. */
 export function mayBreakQuorum({ cluster, unseenQuorums }: ClusterStatus, failures: number): boolean {
   return unseenQuorums.length > 0 && 2 * failures >= cluster.nodes.length;
-}
-
-/** A name that is both a node and a host means both. A name without a product prefix matches in every product. */
-function domainsNamed(name: string, domains: readonly FailureDomain[], { nodes }: Cluster): FailureDomain[] {
-  const matches = domains.filter(
-    (domain) => domain.name === name || (domain.kind === 'node' && domain.name.endsWith(`/${name}`)),
-  );
-  if (matches.length > 0) return matches;
-  const aliased = domains.filter(
-    ({ kind, nodes: [node = 0] }) => kind === 'node' && nodes[node]?.aliases?.includes(name) === true,
-  );
-  return aliased.length === 1 ? aliased : [];
-}
-
-/** Resolves a name such as `kafka-1`, unless the input shows the host of the node with that number. */
-function nodeNumbered(name: string, domains: readonly FailureDomain[], { nodes }: Cluster): FailureDomain | undefined {
-  return domains.find(
-    ({ kind, nodes: [node = 0] }) =>
-      kind === 'node' && nodes[node]?.host === undefined && nodes[node]?.podPattern?.test(name) === true,
-  );
-}
-
-function failOnName(name: string, position: number, domains: readonly FailureDomain[]): never {
-  const names = domains.map((domain) => domain.name);
-  return fail('input/invalid', {
-    message: 'the input has no node, host or zone with this name',
-    path: `down[${position}]`,
-    received: renderReceived(name),
-    expected: `one of ${names.slice(0, LISTED_NAMES_MAX).join(', ')}${names.length > LISTED_NAMES_MAX ? ', …' : ''}`,
-    nextStep: `Use a listed name, e.g. "${closestName(name, names) ?? names[0]}", or add the output that shows this one.`,
-  });
 }

@@ -1,10 +1,13 @@
 /** Decides the requirements of an audit. Availability now is always one of them. */
 
+import { flagInvalidTimers } from '../../src/deployment/failover.ts';
 import { listNames, listSettings } from '../../src/deployment/wording.ts';
 import { type DomainKind, type Impact, isOutage } from '../../src/engines/audit/impact.ts';
+import { present } from '../../src/kernel/answer.ts';
 import { plural } from '../../src/kernel/format.ts';
 import type { VerdictStatus } from '../../src/kernel/verdict.ts';
 import { type Audit, mayBreakQuorum } from './audit.ts';
+import type { Maintenance } from './maintenance.ts';
 import type { AuditRequest } from './schema.ts';
 
 export interface Check {
@@ -62,6 +65,7 @@ export function checksOf(request: AuditRequest, audit: Audit): Check[] {
   };
   const checks: readonly (Check | false)[] = [
     { name: 'available_now', subject: 'availability now', status: statusOf([now]), remedy },
+    (request.plan ?? request.drain) !== undefined && maintenanceCheck(audit, remedy),
     ifDown !== undefined && {
       name: 'survives_down',
       subject: `surviving the loss of ${listNames(down)}${suffix}`,
@@ -84,12 +88,36 @@ export function checksOf(request: AuditRequest, audit: Audit): Check[] {
     },
   ];
   const dependsOnSetting = ({ name }: Check): boolean =>
-    audit.decisiveSettings.length > 0 && name.startsWith('survives_');
+    audit.decisiveSettings.length > 0 && /^(?:survives_|plan$|drain$)/.test(name);
   return checks
     .filter((check) => check !== false)
     .map((check) =>
       dependsOnSetting(check) ? { ...check, status: 'unknown', remedy: describeDecisiveSettings(audit) } : check,
     );
+}
+
+/** `ofInput` is the remedy for what the output does not show. */
+export function maintenanceCheck(audit: Audit, ofInput: string): Check {
+  const { plan, drain, status, unplaced } = audit.maintenance as Maintenance;
+  const awayMax = Math.max(0, ...plan.steps.map(({ state }) => present(state.away).length));
+  const [unsafe] = present([
+    audit.volatileSettings.length > 0 ? `a restart can lose data with ${listSettings(audit.volatileSettings)}` : '',
+    audit.products.some(flagInvalidTimers) ? 'the timers are not valid' : '',
+  ]);
+  const unseen = mayBreakQuorum(audit, awayMax) ? `add ${listNames(audit.unseenQuorums)}` : undefined;
+  const ofPlace =
+    unplaced && `the ${unplaced.kind} of ${unplaced.names} is unknown. ${LOCATION_REMEDIES[unplaced.kind]}`;
+  const isAllSeen =
+    !audit.cluster.isIncomplete &&
+    audit.cluster.nodes.every((node) => node.state !== 'unknown' && !node.hasUnknownLoad);
+  // A drain that omits nodes or data may name the wrong hosts, whereas a step that fails stays a failure.
+  const isWithheld = drain !== undefined && (audit.cluster.isIncomplete || unplaced?.kind === drain.kind);
+  return {
+    name: drain === undefined ? 'plan' : 'drain',
+    subject: drain === undefined ? 'a safe plan' : `a safe drain of every ${drain.kind}`,
+    status: isWithheld || (status === 'holds' && (unsafe ?? unseen) !== undefined) ? 'unknown' : status,
+    remedy: unsafe ?? (isAllSeen ? (ofPlace ?? unseen ?? 'give the host and zone of every node') : ofInput),
+  };
 }
 
 /** A clause without a trailing period. */

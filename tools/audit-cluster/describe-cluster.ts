@@ -1,18 +1,11 @@
 /** Describes the state of an audited cluster, the effect of each loss, and the restart plan. */
 
+import { countGroups, EFFECT_PHRASES, nameGroup } from '../../src/deployment/group-names.ts';
 import { listNames } from '../../src/deployment/wording.ts';
-import type { Effect, NodeState, ReplicaGroup } from '../../src/engines/audit/cluster.ts';
+import type { NodeState, ReplicaGroup } from '../../src/engines/audit/cluster.ts';
 import { type DomainKind, type Impact, isOutage, OUTCOMES } from '../../src/engines/audit/impact.ts';
 import { capitalize, formatList, plural } from '../../src/kernel/format.ts';
 import type { Audit, Loss } from './audit.ts';
-import { countGroups, nameGroup } from './wording.ts';
-
-const EFFECT_PHRASES: Readonly<Record<Effect, string>> = {
-  loses_data: 'leaves no up-to-date copy of',
-  stops_reads: 'stops reads and writes of',
-  stops_writes: 'stops writes to',
-  may_lose_writes: 'stops nothing, but can lose the latest writes to',
-};
 
 /** The effects of each loss, by the name of its check. The text begins in lowercase, and lacks the final period. */
 export function predictionsOf(audit: Audit, kinds: readonly DomainKind[]): Map<string, string> {
@@ -78,7 +71,7 @@ export function describeNow(audit: Audit): { readonly subject: string; readonly 
       ? `, ${countGroups(groups)}`
       : '';
   return {
-    subject: `${formatList(products.map(({ title }) => title))}${nodeCount}${size}${states.length === 0 ? '' : `, with ${states.join(', ')}`}`,
+    subject: `${formatList([...Map.groupBy(products, ({ title }) => title)].map(([title, { length }]) => (length === 1 ? title : `${length} ${title} clusters`)))}${nodeCount}${size}${states.length === 0 ? '' : `, with ${states.join(', ')}`}`,
     state,
   };
 }
@@ -126,7 +119,7 @@ function describeLosses(kind: DomainKind, losses: readonly Loss[], noEffect: str
 }
 
 /** The impacts share one outcome; the phrase gives the largest. */
-function describeImpacts(impacts: readonly Impact[], noEffect: string): string {
+export function describeImpacts(impacts: readonly Impact[], noEffect: string): string {
   const outcome = impacts[0]?.outcome ?? 'safe';
   if (outcome === 'safe') return noEffect;
   if (outcome === 'unknown') return 'has an unknown effect';
@@ -152,7 +145,7 @@ function describeImpacts(impacts: readonly Impact[], noEffect: string): string {
 }
 
 /** `warnings` name the nodes that must not restart yet. */
-export function describeRestartPlan({ restart, now, cluster: { nodes, groups } }: Audit): {
+export function describeRestartPlan({ restart, maintenance, now, cluster: { nodes, groups } }: Audit): {
   readonly warnings?: readonly string[];
   readonly plan?: string;
 } {
@@ -179,7 +172,7 @@ export function describeRestartPlan({ restart, now, cluster: { nodes, groups } }
   const subset = nodes.some(({ hasUnknownLoad }) => hasUnknownLoad === true)
     ? listNames(batches.flat().map((node) => nodes[node]?.name ?? ''))
     : `the ${needing === undefined ? 'observed' : 'other'} nodes`;
-  const plan = `A rolling restart${isPartial ? ` of ${subset}` : ''} takes ${count}.`;
+  const plan = `A rolling restart${isPartial ? ` of ${subset}` : maintenance === undefined ? '' : ' that leaves the hosts running'} takes ${count}.`;
   // A leader that restarts in place can return without its data, which its replicas then copy.
   const hasLeader = batches.flat().some((node) => nodes[node]?.restartsLast === true);
   return {

@@ -1,31 +1,41 @@
+import { nameGroup } from '../../src/deployment/group-names.ts';
+import { drawCluster } from '../../src/deployment/picture/draw-cluster.ts';
+import { planReport } from '../../src/deployment/plan/judge-plan.ts';
+import { planDiagram } from '../../src/deployment/plan/plan-diagram.ts';
 import { describeRestart } from '../../src/deployment/survival/restart.ts';
 import type { ReplicaGroup } from '../../src/engines/audit/cluster.ts';
 import type { DomainKind, Impact } from '../../src/engines/audit/impact.ts';
+import { isOutage } from '../../src/engines/audit/impact.ts';
 import type { Answer } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { holdsIfExercised, unknown, type Verdict, violated, type WithVerdict } from '../../src/kernel/verdict.ts';
-import type { ToolContext } from '../../src/runtime/registry/define-tool.ts';
+import type { Draw, ToolContext } from '../../src/runtime/registry/define-tool.ts';
 import { gapsOf } from './account.ts';
 import { answerOf } from './answer.ts';
 import { checkAudit } from './assumed-settings.ts';
 import { type Audit, audit, mayBreakQuorum } from './audit.ts';
 import type { Check } from './checks.ts';
+import { maintenanceCheck } from './checks.ts';
+import { drainReport } from './describe-maintenance.ts';
+import type { Maintenance } from './maintenance.ts';
 import { readInput } from './read-input.ts';
 import type { AuditReport, AuditRequest } from './schema.ts';
-import { nameGroup } from './wording.ts';
 
 const LISTED_MAX = 10;
 
 export function handleAuditCluster(
   request: AuditRequest,
   { files, budget }: Pick<ToolContext, 'files' | 'budget'>,
-): WithVerdict<Omit<AuditReport, 'reproduce'>> {
-  const { result, checks, calls } = checkAudit(request, (each) => audit(readInput(each, files), each, budget));
+): WithVerdict<Omit<AuditReport, 'reproduce'>> & { readonly draw: Draw } {
+  const { result, checks, calls } = checkAudit(request, (each, first) =>
+    audit(readInput(each, files), each, budget, first),
+  );
+  const maintenance = decidedMaintenance(result, checks);
   const { cluster, losses, ifDown, restart } = result;
   const kinds = reportedKinds(result, request);
   const limit = request.response_format === 'detailed' ? undefined : LISTED_MAX;
   return {
-    ...verdictOf(checks, result, answerOf(request, result, checks, kinds)),
+    ...verdictOf(checks, result, answerOf(request, result, checks, kinds, maintenance)),
     checks: Object.fromEntries(checks.map(({ name, status }) => [name, status])),
     now: countRisks(result),
     at_risk: groupsAtRisk(result, limit),
@@ -39,6 +49,10 @@ export function handleAuditCluster(
     })),
     losses: kinds.flatMap((kind) => losses[kind].map((loss) => ({ kind, name: loss.name, ...impactRow(loss) }))),
     ...defined({ restart: restart && describeRestart(cluster, restart, result.products) }),
+    ...(maintenance && defined({ drain: drainReport(maintenance, result), plan: planReport(maintenance.plan) })),
+    draw: drawCluster(() =>
+      maintenance === undefined ? 'the call has neither a drain nor a plan' : planDiagram(maintenance.plan),
+    ),
     incomplete: gapsOf(result),
     unread: result.unread.slice(0, limit).map(({ location }) => location),
     evidence: [],
@@ -46,6 +60,15 @@ export function handleAuditCluster(
     premises: [...result.premises],
     ...(calls.length > 0 && { next_calls: [...calls] }),
   };
+}
+
+/** Steps without a verdict would pass for a safe plan. During an outage, the first task is another one. */
+function decidedMaintenance(result: Audit, checks: readonly Check[]): Maintenance | undefined {
+  if (result.maintenance === undefined || isOutage(result.now.outcome)) return undefined;
+  const asked = checks.find(({ name }) => name === 'plan' || name === 'drain');
+  const isOffered = result.restart !== undefined && result.decisiveSettings.length === 0;
+  const status = asked?.status ?? (isOffered ? maintenanceCheck(result, '').status : 'unknown');
+  return status === 'unknown' ? undefined : result.maintenance;
 }
 
 /** Largest first. Hosts add nothing if each has one node, and neither does a zone that has all nodes. */

@@ -1,5 +1,6 @@
 /** Reads the files and the text of a request into a cluster. */
 
+import { newcomersOf, parseSteps } from '../../src/deployment/plan/read-steps.ts';
 import { type ClusterStatus, readClusterStatus } from '../../src/deployment/read-status.ts';
 import { createSource, type Source } from '../../src/engines/audit/status/source.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
@@ -13,7 +14,7 @@ import { failOnUnreadable } from './unreadable-input.ts';
 const CHARACTERS_MAX = 64_000_000;
 
 export function readInput(
-  { paths = [], text, settings = {}, zones = {} }: AuditRequest,
+  { paths = [], text, settings = {}, zones = {}, plan = [] }: AuditRequest,
   files: TextFiles,
 ): ClusterStatus {
   if (paths.length === 0 && text === undefined) {
@@ -29,7 +30,7 @@ export function readInput(
     ...(text === undefined ? [] : [createSource('text', inputText(text, true, 'the text'))]),
   ];
   const locations = Object.entries(zones).map(([name, zone]) => ({ name, zone }));
-  const status = readClusterStatus(sources, settings, locations);
+  const status = readClusterStatus(sources, settings, locations, newcomersOf(parseSteps(plan)));
   return status ?? failOnUnreadable(sources, text === undefined ? 'paths' : 'text');
 }
 

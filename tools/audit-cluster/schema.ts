@@ -5,6 +5,7 @@ import { NODE_STATES } from '../../src/engines/audit/cluster.ts';
 import { DOMAIN_KINDS, OUTCOMES } from '../../src/engines/audit/impact.ts';
 import { SYSTEM_NODES_MAX } from '../../src/kernel/limits.ts';
 import { restartSchema } from '../../src/runtime/schemas/cluster.ts';
+import { CLUSTER_PICTURES, clusterPictureFields } from '../../src/runtime/schemas/cluster-picture-fields.ts';
 import {
   adviceFields,
   basisFields,
@@ -14,6 +15,7 @@ import {
   trailingFields,
   verdictSchema,
 } from '../../src/runtime/schemas/common-fields.ts';
+import { planField, planSchema } from '../../src/runtime/schemas/plan.ts';
 import { systemSettingsField } from '../../src/runtime/schemas/system.ts';
 import { listedAs, terse } from '../../src/runtime/schemas/unlisted.ts';
 
@@ -39,13 +41,23 @@ export const auditRequestSchema = z.strictObject({
     .optional()
     .describe('Can these nodes, hosts or zones stop together?'),
   survive: z.array(z.enum(DOMAIN_KINDS)).max(DOMAIN_KINDS.length).optional().describe('Require surviving any one.'),
+  drain: z.enum(['host', 'zone']).optional().describe('Plan the fewest batches.'),
+  plan: planField.describe(
+    'Check steps: "drain a, b", "wait", "add-learner c", "promote c", "move-leader c", "remove d".',
+  ),
   failure_tolerance: terse(
     z.int().min(0).max(SYSTEM_NODES_MAX).optional().describe('Require surviving this many node failures, e.g. 2.'),
   ),
   no_write_loss: terse(
-    z.boolean().default(false).describe('For down and survive: also require that no acknowledged write can be lost.'),
+    z
+      .boolean()
+      .default(false)
+      .describe('For down, survive, drain and plan: also require that no acknowledged write can be lost.'),
   ),
   fully_replicated: terse(z.boolean().default(false).describe('Require that every replica is up and in sync.')),
+  include: terse(
+    z.array(z.enum(CLUSTER_PICTURES)).max(2).optional().describe('Adds a diagram of the drain or the plan.'),
+  ),
   time_limit_ms: timeLimitField,
   response_format: responseFormatField,
 });
@@ -113,6 +125,26 @@ export const auditReportSchema = z.object({
   restart: restartSchema
     .optional()
     .describe('A rolling restart that stops nothing; absent if the input is incomplete.'),
+  drain: z
+    .object({
+      kind: z.enum(DOMAIN_KINDS).describe('What is drained.'),
+      ...restartSchema.pick({ batch_count: true, proven_minimal: true, lower_bound: true }).shape,
+      batches: z.array(sentences).describe('The hosts or zones that can be down together, in order.'),
+      wait_for: z.string().optional().describe('What shows that a batch is back, so that the next can start.'),
+      blocked: z
+        .array(
+          z.object({
+            name: z.string().describe('Host or zone.'),
+            remedy: z.string().describe('The smallest move that frees it.'),
+          }),
+        )
+        .optional()
+        .describe('Those that cannot be drained even alone.'),
+    })
+    .optional()
+    .describe('With drain, or if hosts have several nodes: a drain that stops nothing. Its steps are in plan.'),
+  plan: planSchema.optional().describe("The steps of the drain, or of the caller's plan."),
+  ...clusterPictureFields,
   incomplete: sentences.describe(
     'Why the input is incomplete or contradictory. If there is any reason, no loss is safe.',
   ),

@@ -9,11 +9,12 @@ export const auditCluster = defineTool({
   title: 'Audit a cluster from its status output',
   description:
     'Reads status output (kafka-topics --describe, redis cluster nodes, etcdctl, patronictl list, rs.status(), ' +
-    '_cat/shards, nodetool, ceph, consul, rabbitmqctl, kubectl get pods/nodes): what is at risk now, what losing each node, host or zone stops, and safe restart batches.',
+    '_cat/shards, nodetool, ceph, consul, rabbitmqctl, kubectl get pods/nodes): what is at risk now, what losing each node, host or zone stops, and a safe order of restarts or node drains.',
   useWhen: 'such output is at hand',
   notFor: 'a cluster described in words (analyze_quorum)',
   input: auditRequestSchema,
   output: auditReportSchema,
+  showsPage: true,
   briefKeeps: ['at_risk?', 'warnings?', 'if_down', 'losses?'],
   examples: [
     {
@@ -30,9 +31,14 @@ export const auditCluster = defineTool({
     { title: 'Text that is not status output', input: { text: 'The cluster is slow.' }, fails: 'input/unparsable' },
   ],
   run: (request, context) => handleAuditCluster(request, context),
-  ignored: ({ down = [], survive = [] }) =>
-    down.length + survive.length === 0
-      ? [{ path: 'no_write_loss', reason: text`it applies to ${arg('down')} and ${arg('survive')}` }]
+  ignored: ({ down = [], survive = [], drain, plan }) =>
+    down.length + survive.length === 0 && (drain ?? plan) === undefined
+      ? [
+          {
+            path: 'no_write_loss',
+            reason: text`it applies to ${arg('down')}, ${arg('survive')}, ${arg('drain')} and ${arg('plan')}`,
+          },
+        ]
       : [],
   brief: briefAuditReport,
 });

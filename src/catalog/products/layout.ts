@@ -23,7 +23,7 @@ export interface DescribedLayout {
   readonly isListed: boolean;
   readonly traitsOf: (
     node: LayoutNode,
-  ) => Readonly<Partial<Record<'holdsData' | 'isLeader' | 'runsService' | 'isController', boolean>>>;
+  ) => Readonly<Partial<Record<'holdsData' | 'isLeader' | 'runsService' | 'isController', boolean | undefined>>>;
 }
 
 /** One deployment that the description can mean. */

@@ -3,7 +3,7 @@
  * Names, defaults and limits follow the product's documentation.
  */
 
-import type { Condition, NodeState, ReplicaGroup } from '../../engines/audit/cluster.ts';
+import type { Condition, GroupMember, ReplicaGroup } from '../../engines/audit/cluster.ts';
 import type { AssumedSetting, LikelyValue } from '../../engines/audit/status/status-format.ts';
 import type { PartialReplicationConfig } from '../../engines/consistency/guarantees/replication-config.ts';
 import type { Setting, SettingValue, SettingValues } from '../../engines/protocols/settings.ts';
@@ -19,26 +19,15 @@ export interface NamedRelease {
 }
 
 /** A cluster member, described by the caller or read from status output. */
-export interface Member {
-  /** Index in the list of nodes. */
-  readonly index: number;
+export interface Member extends GroupMember {
   readonly name: string;
-  readonly state: NodeState;
-  readonly votes: number;
-  /** Arbiters and witnesses vote without data. */
-  readonly holdsData: boolean;
   readonly site: string | undefined;
   /** The region that contains the site. */
   readonly region?: string | undefined;
   /** False for members that were generated from a count, whose order means nothing. */
   readonly isListed?: boolean;
-  /** Undefined if the role is not known. */
-  readonly isLeader?: boolean;
-  readonly isSynchronous?: boolean;
   /** The leader of a Patroni standby cluster, which replicates from another cluster. */
   readonly isStandbyLeader?: boolean;
-  /** False if the member is never promoted, e.g. with priority 0. */
-  readonly canLead?: boolean;
   /** A server with data that also runs a member of the failover service, such as a Sentinel. */
   readonly runsService?: boolean;
   /** A Kafka controller. */
@@ -312,6 +301,8 @@ export interface Reconfiguration {
   readonly changesSeveral?: true;
   /** True if a new member votes only after it has caught up. */
   readonly catchesUpFirst?: true;
+  /** If such a member stays a learner until an operator promotes it: the number of learners that may exist. */
+  readonly learnersMax?: number;
   /** True if the product rejects an addition while a voter is down. */
   readonly addsOnlyIfHealthy?: true;
   /** The first releases that accept such an addition if the running voters form a majority of the enlarged cluster. */

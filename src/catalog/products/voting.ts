@@ -64,7 +64,7 @@ export function groupOf(
   conditions: readonly Condition[],
 ): ReplicaGroup {
   const missing = members.filter(({ state }) => state === 'down' || state === 'behind');
-  return { name, kind, missingReplicas: missing.length, conditions };
+  return { name, kind, missingReplicas: missing.length, conditions, members };
 }
 
 /** Members that are behind do not count. */

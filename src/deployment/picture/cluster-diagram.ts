@@ -20,7 +20,7 @@ const CRASHES_ONLY = 'The rows show crashes. They do not show how many nodes may
 const EXPRESSION_LENGTH_MAX = 80;
 
 export function quorumDiagram(request: SurvivalRequest, findings: Findings): DiagramOrReason {
-  if (request.membership_change !== undefined) return 'the quorums differ between the steps of a membership change';
+  if (request.membership_change !== undefined) return 'the change has no order of single steps';
   const { model } = findings;
   const subject = present([request.product?.title, describeSizes(findings)]).join(', ');
   const diagram = clusterDiagram(subject, { ...model, coversWriteLoss: request.no_write_loss === true }, request);

@@ -23,8 +23,6 @@ export interface ProductChange {
   readonly missingFlag: string | undefined;
 }
 
-const LISTED_STEPS_MAX = 10;
-
 /** Plain majorities are no substitute: a change that they allow can destroy a cluster with other rules. */
 export function declineUnmodeledChange({
   product,
@@ -116,7 +114,6 @@ export function describeProductChange(change: ProductChange, now: CurrentState |
     outcome: isOneStep
       ? `${title} can make this change in one step`
       : `The change is NOT possible in one step: ${title} changes one voter at a time`,
-    remedy: isOneStep ? undefined : describeOrder(change, unavailableIn(now)),
     conditions: hasLearners ? ['Assumed: a new member votes only after it has caught up.'] : [],
     facts: [`Afterward, the quorum is ${majorityOf(to.length)} of ${plural(to.length, 'voter')}${margin}.`],
   };
@@ -124,20 +121,4 @@ export function describeProductChange(change: ProductChange, now: CurrentState |
 
 function unavailableIn(now: CurrentState | undefined): readonly string[] {
   return [...(now?.down ?? []), ...(now?.behind ?? [])];
-}
-
-/** Failed members leave first, because they only raise the quorum. Alternating the rest keeps the size near the original. */
-function describeOrder({ from, added, removed, votersMax }: ProductChange, unavailable: readonly string[]): string {
-  const isUp = (id: string): boolean => !unavailable.includes(id);
-  const failed = removed.filter((id) => !isUp(id));
-  const additions = added.toSorted((a, b) => Number(isUp(b)) - Number(isUp(a))).map((id) => `add ${id}`);
-  const removals = removed.filter(isUp).map((id) => `remove ${id}`);
-  const [first, second] = from.length - failed.length < votersMax ? [additions, removals] : [removals, additions];
-  const steps = [
-    ...failed.map((id) => `remove ${id}`),
-    ...first.flatMap((step, index) => [step, ...second.slice(index, index + 1)]),
-    ...second.slice(first.length),
-  ];
-  const rest = steps.length > LISTED_STEPS_MAX ? ', and so on' : '';
-  return `Use ${steps.length} steps, and let each finish: ${steps.slice(0, LISTED_STEPS_MAX).join(', ')}${rest}.`;
 }

@@ -9,6 +9,7 @@ export interface SurvivalRequirements {
   readonly failure_tolerance?: number | undefined;
   readonly survive?: readonly ('node' | 'host' | 'zone' | 'region')[] | undefined;
   readonly no_write_loss?: boolean;
+  readonly plan?: readonly string[] | undefined;
   readonly membership_change?: { readonly from: string[]; readonly to: string[] } | undefined;
 }
 

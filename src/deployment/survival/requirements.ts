@@ -29,7 +29,7 @@ export function domainKind(request: SurvivalRequest): string {
 export function topicsOf(request: SurvivalRequest): Topic[] {
   const topics = outageTopics(request.no_write_loss === true);
   if (request.sites !== undefined || request.nodes?.some(({ zone, rack }) => zone ?? rack)) topics.push('placement');
-  return request.membership_change === undefined ? topics : [...topics, 'reconfiguration'];
+  return (request.membership_change ?? request.plan) === undefined ? topics : [...topics, 'reconfiguration'];
 }
 
 export function hasOutage({ down = [], behind = [] }: SurvivalRequest): boolean {

@@ -55,6 +55,20 @@ export interface Placement {
   readonly domains: readonly (readonly number[])[];
 }
 
+export interface GroupMember {
+  /** Index in the list of nodes. */
+  readonly index: number;
+  readonly state: NodeState;
+  readonly votes: number;
+  /** Arbiters and witnesses vote without data. */
+  readonly holdsData: boolean;
+  /** Undefined if the role is not known. */
+  readonly isLeader?: boolean | undefined;
+  readonly isSynchronous?: boolean;
+  /** False if the member is never promoted, e.g. with priority 0. */
+  readonly canLead?: boolean;
+}
+
 export interface ReplicaGroup {
   /** E.g. `orders-3`. */
   readonly name: string;
@@ -63,6 +77,8 @@ export interface ReplicaGroup {
   /** The number of configured replicas that are down, behind or unassigned. */
   readonly missingReplicas: number;
   readonly conditions: readonly Condition[];
+  /** The members with their roles. A partition has none, because its replicas are not tied to their nodes. */
+  readonly members?: readonly GroupMember[];
   /** Groups with the same label stop together: an outage of one stops reads and writes of all. */
   readonly sharedOutage?: string;
   /** True if the group still serves reads during the shared outage of another group. */

@@ -1,5 +1,5 @@
 /**
- * Partitions the running nodes into the fewest batches that can each be down without stopping any group.
+ * Partitions nodes, or whole hosts or zones, into the fewest batches that can each be down without stopping any group.
  *
  * This is hypergraph coloring, which is NP-hard. Branch and bound with the DSATUR order (D. Brélaz, "New methods to
  * color the vertices of a graph", CACM 22(4), 1979) finds a greedy coloring first and then improves it. The count is
@@ -9,11 +9,15 @@ import type { Budget } from '../../kernel/budget.ts';
 import { affectsAvailability, type Cluster, type ClusterNode, type Condition, type ReplicaGroup } from './cluster.ts';
 import { isMet, type LostNodes, marginOf, nodesInState } from './conditions.ts';
 
+/** Nodes that stop together, such as those of one host. */
+export type Unit = readonly number[];
+
+/** The numbers are the indices of nodes, or of units. */
 export interface RestartPlan {
   readonly batches: readonly (readonly number[])[];
   /** No plan has fewer batches. The plan is proven minimal if it has this many. */
   readonly lowerBound: number;
-  /** Running nodes that cannot restart even alone, each with a group that needs it. */
+  /** Those that cannot stop even alone, each with a group that needs it. */
   readonly blocked: ReadonlyMap<number, ReplicaGroup>;
 }
 
@@ -33,30 +37,42 @@ interface Constraints {
   readonly blocked: Map<number, ReplicaGroup>;
 }
 
-const PHASES = ['behind', 'in sync', 'last'] as const;
-
-/** No condition counts a node that is behind, so without its own phase it could share a batch with the last good replica. */
-function phaseOf({ state, restartsLast }: ClusterNode): (typeof PHASES)[number] {
-  if (restartsLast === true) return 'last';
-  return state === 'behind' ? 'behind' : 'in sync';
-}
-
 /** Nodes in an unknown state count as down, and are in no batch. */
 export function planRestart(cluster: Cluster, budget: Budget): RestartPlan {
-  const { nodes } = cluster;
+  const units = cluster.nodes.map((_, node) => [node]);
+  return planBatches(cluster, units, budget, ({ restartsLast }) => restartsLast === true);
+}
+
+/** The units are disjoint. One is in no batch if none of its nodes runs, or if the load of one is unknown. */
+export function planBatches(
+  cluster: Cluster,
+  units: readonly Unit[],
+  budget: Budget,
+  isLast: (node: ClusterNode) => boolean = () => false,
+): RestartPlan {
   const constraints = constraintsOf(cluster);
-  const { unavailable, blocked } = constraints;
-  const restartable = [...nodes.keys()].filter(
-    (node) => unavailable[node] === 0 && !blocked.has(node) && nodes[node]?.hasUnknownLoad !== true,
+  const has = (unit: number, test: (node: ClusterNode) => boolean): boolean =>
+    (units[unit] as Unit).some((node) => test(cluster.nodes[node] as ClusterNode));
+  const running = units.map((unit) => unit.filter((node) => constraints.unavailable[node] === 0));
+  const known = [...units.keys()].filter(
+    (unit) =>
+      running[unit]?.length !== 0 &&
+      !has(unit, ({ state, hasUnknownLoad }) => state === 'unknown' || hasUnknownLoad === true),
   );
-  const phases = PHASES.map((phase) =>
-    colorNodes(
-      restartable.filter((node) => phaseOf(nodes[node] as ClusterNode) === phase),
-      constraints,
+  const blocked = blockedUnits(cluster, running, constraints);
+  // No condition counts a node that is behind, so without its own phase it could share a batch with the last good replica.
+  const phaseOf = (unit: number): number =>
+    has(unit, isLast) ? 2 : has(unit, ({ state }) => state === 'behind') ? 0 : 1;
+  const graph = { ...constraints, units: running, conflicts: conflictsBetween(running, constraints) };
+  const phases = [0, 1, 2].map((phase) =>
+    colorUnits(
+      known.filter((unit) => !blocked.has(unit) && phaseOf(unit) === phase),
+      graph,
       budget,
     ),
   );
-  const hasLeader = (batch: readonly number[]): number => Number(batch.some((node) => nodes[node]?.isLeader === true));
+  const hasLeader = (batch: readonly number[]): number =>
+    Number(batch.some((unit) => has(unit, ({ isLeader }) => isLeader === true)));
   return {
     batches: phases.flatMap(({ batches }) =>
       batches
@@ -66,6 +82,39 @@ export function planRestart(cluster: Cluster, budget: Budget): RestartPlan {
     lowerBound: phases.reduce((sum, { lowerBound }) => sum + lowerBound, 0),
     blocked,
   };
+}
+
+function blockedUnits(cluster: Cluster, units: readonly Unit[], constraints: Constraints): Map<number, ReplicaGroup> {
+  const { unavailable, conflicts, blocked } = constraints;
+  const stops = (unit: Unit): boolean =>
+    unit.some((node) => unit.some((other) => other !== node && conflicts[node]?.[other] === 1)) ||
+    !fits(unit, unavailable, constraints);
+  const groupStoppedBy = (unit: Unit): ReplicaGroup | undefined => {
+    const lost = unavailable.slice();
+    for (const node of unit) lost[node] = 1;
+    const fails = (each: Condition): boolean =>
+      affectsAvailability(each) && !isMet(each, lost) && each.nodes.some((node) => unit.includes(node));
+    return cluster.groups.find(({ conditions }) => conditions.some(fails));
+  };
+  return new Map(
+    units.flatMap((unit, index) => {
+      const alone = blocked.get(unit.find((node) => blocked.has(node)) ?? -1);
+      const group = alone ?? (unit.length > 1 && stops(unit) ? groupStoppedBy(unit) : undefined);
+      return group === undefined ? [] : [[index, group]];
+    }),
+  );
+}
+
+function conflictsBetween(units: readonly Unit[], { conflicts }: Constraints): Uint8Array[] {
+  return units.map((unit) => {
+    const row = new Uint8Array(units.length);
+    for (const node of unit) {
+      const ofNode = conflicts[node] as Uint8Array;
+      for (let other = 0; other < units.length; other++)
+        for (const each of units[other] as Unit) row[other] = (row[other] as number) | (ofNode[each] as number);
+    }
+    return row;
+  });
 }
 
 function constraintsOf(cluster: Cluster): Constraints {
@@ -151,75 +200,87 @@ function hasRoom(thresholds: readonly number[], lost: LostNodes): boolean {
   return true;
 }
 
+/** Whether the thresholds and the conditions tolerate the loss of the unit too. */
+function fits(unit: Unit, lost: LostNodes, { thresholds, conditions }: Constraints): boolean {
+  const isAllowed = unit.every((node) => {
+    const isLeft = hasRoom(thresholds[node] ?? [], lost) && conditions[node]?.every((each) => allows(each, lost, node));
+    lost[node] = 1;
+    return isLeft;
+  });
+  for (const node of unit) lost[node] = 0;
+  return isAllowed;
+}
+
+/** The constraints, with `conflicts` between units instead of nodes. */
+interface Graph extends Constraints {
+  readonly units: readonly Unit[];
+}
+
 interface Batch {
-  readonly nodes: number[];
+  readonly units: number[];
   /** The batch's nodes and the unavailable nodes. */
   readonly lost: LostNodes;
-  /** For each node, the number of the batch's nodes that conflict with it. */
+  /** For each unit, the number of the batch's units that conflict with it. */
   readonly conflicts: Uint16Array;
 }
 
-function colorNodes(nodes: readonly number[], constraints: Constraints, budget: Budget): Omit<RestartPlan, 'blocked'> {
-  if (nodes.length === 0) return { batches: [], lowerBound: 0 };
-  const ordered = byDegree(nodes, constraints);
-  const lowerBound = lowerBoundOf(ordered, constraints);
-  const size = constraints.unavailable.length;
+function colorUnits(units: readonly number[], graph: Graph, budget: Budget): Omit<RestartPlan, 'blocked'> {
+  if (units.length === 0) return { batches: [], lowerBound: 0 };
+  const ordered = byDegree(units, graph);
+  const lowerBound = lowerBoundOf(ordered, graph);
+  const size = graph.units.length;
   const batches: Batch[] = [];
   const pending = new Set(ordered);
   const saturation = new Uint16Array(size);
+  const costs = graph.units.map((nodes) =>
+    nodes.reduce(
+      (sum, node) => sum + (graph.conditions[node]?.length ?? 0) + (graph.thresholds[node]?.length ?? 0),
+      size,
+    ),
+  );
   let best: number[][] | undefined;
   // The budget applies only after the greedy descent, so that there is always a plan.
   const isOver = (steps: number): boolean => best !== undefined && (best.length <= lowerBound || !budget.spend(steps));
-  const move = (node: number, batch: Batch, change: 1 | -1): void => {
-    batch.lost[node] = Number(change === 1);
-    const row = constraints.conflicts[node] as Uint8Array;
+  const move = (unit: number, batch: Batch, change: 1 | -1): void => {
+    for (const node of graph.units[unit] as Unit) batch.lost[node] = Number(change === 1);
+    const row = graph.conflicts[unit] as Uint8Array;
     for (const other of ordered) {
       if (row[other] === 0) continue;
       const before = batch.conflicts[other] as number;
       batch.conflicts[other] = before + change;
       if (before === 0 || before + change === 0) saturation[other] = (saturation[other] as number) + change;
     }
-    if (change === 1) batch.nodes.push(node);
-    else batch.nodes.pop();
+    if (change === 1) batch.units.push(unit);
+    else batch.units.pop();
   };
   const search = (): void => {
-    const node = mostSaturated(ordered, pending, saturation);
-    if (node === undefined) {
-      best = batches.map((batch) => [...batch.nodes]);
+    const unit = mostSaturated(ordered, pending, saturation);
+    if (unit === undefined) {
+      best = batches.map((batch) => [...batch.units]);
       return;
     }
-    const conditions = constraints.conditions[node] ?? [];
-    const thresholds = constraints.thresholds[node] ?? [];
-    pending.delete(node);
+    pending.delete(unit);
     for (let index = 0, open = batches.length; index <= open; index++) {
-      if (
-        Math.max(open, index + 1) >= (best?.length ?? size + 1) ||
-        isOver(size + conditions.length + thresholds.length)
-      )
-        break;
-      batches[index] ??= { nodes: [], lost: constraints.unavailable.slice(), conflicts: new Uint16Array(size) };
+      if (Math.max(open, index + 1) >= (best?.length ?? size + 1) || isOver(costs[unit] as number)) break;
+      batches[index] ??= { units: [], lost: graph.unavailable.slice(), conflicts: new Uint16Array(size) };
       const batch = batches[index] as Batch;
-      if (
-        batch.conflicts[node] === 0 &&
-        hasRoom(thresholds, batch.lost) &&
-        conditions.every((condition) => allows(condition, batch.lost, node))
-      ) {
-        move(node, batch, 1);
+      if (batch.conflicts[unit] === 0 && fits(graph.units[unit] as Unit, batch.lost, graph)) {
+        move(unit, batch, 1);
         search();
-        move(node, batch, -1);
+        move(unit, batch, -1);
       }
       batches.length = open;
     }
-    pending.add(node);
+    pending.add(unit);
   };
   search();
   const found: number[][] = best ?? [];
   return { batches: found, lowerBound: budget.exhausted === undefined ? found.length : lowerBound };
 }
 
-function byDegree(nodes: readonly number[], { conflicts }: Constraints): number[] {
+function byDegree(included: readonly number[], { conflicts }: Constraints): number[] {
   const degrees = conflicts.map((row) => row.reduce((sum, conflict) => sum + conflict, 0));
-  return nodes.toSorted((a, b) => (degrees[b] ?? 0) - (degrees[a] ?? 0));
+  return included.toSorted((a, b) => (degrees[b] ?? 0) - (degrees[a] ?? 0));
 }
 
 function mostSaturated(
@@ -228,9 +289,9 @@ function mostSaturated(
   saturation: Uint16Array,
 ): number | undefined {
   let chosen: number | undefined;
-  for (const node of ordered) {
-    if (pending.has(node) && (chosen === undefined || (saturation[node] ?? 0) > (saturation[chosen] ?? 0)))
-      chosen = node;
+  for (const unit of ordered) {
+    if (pending.has(unit) && (chosen === undefined || (saturation[unit] ?? 0) > (saturation[chosen] ?? 0)))
+      chosen = unit;
   }
   return chosen;
 }
@@ -238,17 +299,17 @@ function mostSaturated(
 const CLIQUE_STARTS_MAX = 100;
 
 /** The larger of a greedy clique of conflicts, and the batches that a single condition forces. */
-function lowerBoundOf(nodes: readonly number[], { conflicts, limits, unavailable }: Constraints): number {
+function lowerBoundOf(included: readonly number[], { conflicts, limits, unavailable, units }: Graph): number {
   let bound = 0;
-  for (const start of nodes.slice(0, CLIQUE_STARTS_MAX)) {
+  for (const start of included.slice(0, CLIQUE_STARTS_MAX)) {
     const clique = [start];
-    for (const node of nodes) {
-      if (node !== start && clique.every((member) => conflicts[node]?.[member] === 1)) clique.push(node);
+    for (const unit of included) {
+      if (unit !== start && clique.every((member) => conflicts[unit]?.[member] === 1)) clique.push(unit);
     }
     bound = Math.max(bound, clique.length);
   }
   const isIncluded = new Uint8Array(unavailable.length);
-  for (const node of nodes) isIncluded[node] = 1;
+  for (const node of included.flatMap((unit) => units[unit] as Unit)) isIncluded[node] = 1;
   for (const condition of limits) {
     let count = 0;
     for (const node of condition.nodes) count += isIncluded[node] as number;

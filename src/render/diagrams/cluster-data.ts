@@ -61,3 +61,21 @@ export interface ClusterConclusion {
   readonly summary: string;
   readonly assumptions: readonly string[];
 }
+
+/** The steps of a maintenance plan against the members. */
+export interface PlanDiagram {
+  readonly subject: string;
+  /** The members of a site are adjacent. */
+  readonly columns: readonly Pick<DiagramClusterNode, 'name' | 'site'>[];
+  readonly plans: readonly { readonly heading: string; readonly rows: readonly PlanRow[] }[];
+}
+
+export type MemberMark = 'up' | 'leader' | 'learner' | 'catching up' | 'down' | 'unknown' | 'no member';
+
+export interface PlanRow {
+  readonly label: string;
+  /** By column, after the step. */
+  readonly marks: readonly MemberMark[];
+  readonly risk?: 'exposed' | 'fails';
+  readonly note?: string;
+}

@@ -1,9 +1,11 @@
-/** Draws a cluster as an SVG or a page: the conclusion, the nodes in their sites, and a table of losses. */
+/** Draws a cluster as an SVG or a page: the conclusion, the nodes in their sites, and a table of losses, or the steps of a plan. */
+
 import { escapeXml } from '../../kernel/escape-xml.ts';
 import { CLUSTER_STYLE, gap, MARGIN_PX, type Part, paragraph, stack, WIDTH_PX } from './cluster/cluster-frame.ts';
 import { lossTable, markLegend, quorumPair } from './cluster/loss-table.ts';
+import { planGrid } from './cluster/plan-grid.ts';
 import { siteMap } from './cluster/site-map.ts';
-import type { ClusterConclusion, ClusterDiagram } from './cluster-data.ts';
+import type { ClusterConclusion, ClusterDiagram, PlanDiagram } from './cluster-data.ts';
 import { oneLine } from './describe-event.ts';
 import { renderHtmlPage, section } from './page/html-page.ts';
 import { VERDICT_STYLE, verdictBanner } from './page/verdict-banner.ts';
@@ -13,7 +15,7 @@ const TEXT_LENGTH_MAX = 2_000;
 const NOTES_MAX = 12;
 
 /** The SVG stands alone in a document, so it includes the conclusion, the remedy and the conditions. */
-export function renderClusterSvg(diagram: ClusterDiagram, { outcome, notes }: ClusterConclusion): string {
+export function renderClusterSvg(diagram: ClusterDiagram | PlanDiagram, { outcome, notes }: ClusterConclusion): string {
   const omitted = `The summary has ${notes.length - NOTES_MAX + 1} more conditions.`;
   const shown = notes.length > NOTES_MAX ? [...notes.slice(0, NOTES_MAX - 1), omitted] : notes;
   return frame(outcome, [
@@ -26,7 +28,7 @@ export function renderClusterSvg(diagram: ClusterDiagram, { outcome, notes }: Cl
   ]);
 }
 
-export function renderClusterPage(diagram: ClusterDiagram, conclusion: ClusterConclusion): string {
+export function renderClusterPage(diagram: ClusterDiagram | PlanDiagram, conclusion: ClusterConclusion): string {
   const { verdict, outcome, summary, assumptions } = conclusion;
   const title = oneLine(diagram.subject, TEXT_LENGTH_MAX);
   const items = assumptions.map((each) => `<li>${escapeXml(oneLine(each, TEXT_LENGTH_MAX))}</li>`);
@@ -55,7 +57,9 @@ const PAGE_STYLE = [
   '.cluster ul{margin:0;padding-left:20px}',
 ].join('\n');
 
-function body({ nodes, tables, counterexample, footnotes }: ClusterDiagram): Part[] {
+function body(diagram: ClusterDiagram | PlanDiagram): Part[] {
+  if ('plans' in diagram) return planGrid(diagram);
+  const { nodes, tables, counterexample, footnotes } = diagram;
   return [
     siteMap(nodes),
     ...(counterexample === undefined ? [] : [quorumPair(counterexample, nodes)]),

@@ -1,4 +1,5 @@
 /** `quorate audit`: audits a cluster from its status output, using the tool `audit_cluster`. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
@@ -13,6 +14,8 @@ import { expandFiles } from '../input/expand-files.ts';
 import { STANDARD_INPUT } from '../input/read-input.ts';
 import { repeatable } from '../input/repeatable.ts';
 import { spoolToFile } from '../input/spool.ts';
+import { writeOutputFiles } from './output-files.ts';
+import { pictureFiles, requestFiles } from './picture-files.ts';
 import { runCall } from './run-call.ts';
 
 interface AuditFlags {
@@ -20,6 +23,10 @@ interface AuditFlags {
   readonly down: readonly string[];
   readonly zone: readonly string[];
   readonly set: readonly string[];
+  readonly drain?: string;
+  readonly plan: readonly string[];
+  readonly html?: string;
+  readonly svg?: string;
   readonly failures?: string;
   readonly writeLoss: boolean;
   readonly fullyReplicated?: true;
@@ -37,6 +44,8 @@ export function addAuditCommand(program: Command, cli: CommandContext): void {
         fullyReplicated: 'fully_replicated',
         survive: 'survive',
         down: 'down',
+        drain: 'drain',
+        plan: 'plan',
         set: 'settings',
       },
     },
@@ -49,6 +58,7 @@ export function addAuditCommand(program: Command, cli: CommandContext): void {
       ['quorate audit examples/status/kafka --survive zone', 'fail unless Kafka survives the loss of any rack'],
       ['redis-cli cluster nodes | quorate audit -', 'read standard input'],
       ['quorate audit examples/status/etcd --down worker-3', 'check that a host can be drained'],
+      ['quorate audit examples/status/node-pool --drain host', 'plan the upgrade of a node pool'],
     ],
   })
     .argument('<file...>', 'status output, configuration and topology files, folders, or - for standard input')
@@ -59,11 +69,23 @@ export function addAuditCommand(program: Command, cli: CommandContext): void {
       [],
     )
     .option('--down <names>', 'require that these nodes, hosts or zones can stop together', repeatable, [])
+    .option('--drain <kind>', 'plan the drain of every host or zone, in the fewest batches')
+    .option(
+      '--plan <steps>',
+      "check each step of your plan, e.g. 'drain a, b; wait; drain c'; repeatable",
+      repeatable,
+      [],
+    )
     .option('-f, --failures <count>', 'require surviving this many more node failures')
-    .option('--no-write-loss', 'with --survive or --down: require that no acknowledged write can be lost')
+    .option(
+      '--no-write-loss',
+      'with --survive, --down, --drain or --plan: require that no acknowledged write can be lost',
+    )
     .option('--fully-replicated', 'require that every replica is up and in sync')
     .option('--zone <zone=names>', 'the nodes or hosts of a zone, e.g. a=1,4; repeatable', repeatable, [])
     .option('--set <name=value>', 'a setting that the output does not show, e.g. acks=1; repeatable', repeatable, [])
+    .option('--html <file>', 'write an HTML page with the steps of the drain or the plan')
+    .option('--svg <file>', 'write only the diagram')
     .option('--detailed', 'print the full result, with every node, loss and replica group at risk')
     .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (sources: string[], flags: AuditFlags) => {
@@ -88,20 +110,18 @@ async function audit(
     ),
   );
   const spoolPrefix = JSON.stringify(`${spool}${sep}`).slice(1, -1);
-  return runCall(
-    cli,
-    cli.registry.find('audit_cluster'),
-    { paths, ...argumentsOf(flags) },
-    {
-      json: flags.json === true,
-      folders: paths.map((path) => resolve(path)),
-      postProcess: (result) =>
-        Promise.resolve(JSON.parse(JSON.stringify(result).replaceAll(spoolPrefix, '')) as ToolReport),
-    },
-  );
+  const tool = cli.registry.find('audit_cluster');
+  const files = pictureFiles(tool, flags);
+  return runCall(cli, tool, requestFiles({ paths, ...argumentsOf(flags) }, files), {
+    json: flags.json === true,
+    folders: paths.map((path) => resolve(path)),
+    postProcess: (result) =>
+      writeOutputFiles(JSON.parse(JSON.stringify(result).replaceAll(spoolPrefix, '')) as ToolReport, files, cli),
+  });
 }
 
-function argumentsOf({ survive, down, zone, set, failures, writeLoss, fullyReplicated }: AuditFlags): object {
+function argumentsOf(flags: AuditFlags): object {
+  const { survive, down, drain, plan, zone, set, failures, writeLoss, fullyReplicated } = flags;
   const itemsOf = (lists: readonly string[]): string[] =>
     lists.flatMap((list) => list.split(',').map((item) => item.trim()));
   const zones = zone.flatMap((text) => {
@@ -117,6 +137,8 @@ function argumentsOf({ survive, down, zone, set, failures, writeLoss, fullyRepli
         ? undefined
         : [...new Set(itemsOf(survive).map((kind) => (kind === 'rack' ? 'zone' : kind)))],
     down: down.length === 0 ? undefined : itemsOf(down),
+    drain,
+    plan: plan.length === 0 ? undefined : plan,
     zones: zones.length === 0 ? undefined : byMember,
     settings:
       set.length === 0 ? undefined : Object.fromEntries(set.map((text) => splitAssignment('--set', text, 'acks=1'))),

@@ -1,5 +1,6 @@
 /** `quorate quorum`: computes which failures a cluster survives, with the tool `analyze_quorum`. */
 import { type Command, Option } from 'commander';
+import { defined } from '../../../kernel/defined.ts';
 import { inputSchemaOf } from '../../../runtime/registry/json-schema.ts';
 import type { CommandContext } from '../context.ts';
 import { addCommand, DETAILED, type Examples } from '../help.ts';
@@ -23,6 +24,7 @@ const FIELDS = {
 } as const;
 
 interface QuorumFlags extends FieldFlags<typeof FIELDS>, ClusterFlags {
+  readonly plan?: string;
   readonly json?: true;
   readonly html?: string;
   readonly svg?: string;
@@ -48,7 +50,15 @@ export function addQuorumCommand(program: Command, cli: CommandContext): void {
     calls: {
       tool: 'analyze_quorum',
       argument: 'system',
-      fields: { ...FIELDS, nodes: 'node_count', sites: 'sites', set: 'settings', reads: 'reads', writes: 'writes' },
+      fields: {
+        ...FIELDS,
+        nodes: 'node_count',
+        sites: 'sites',
+        set: 'settings',
+        reads: 'reads',
+        writes: 'writes',
+        plan: 'plan',
+      },
     },
     summary: 'compute which node and site failures a cluster survives',
     description:
@@ -72,6 +82,7 @@ export function addQuorumCommand(program: Command, cli: CommandContext): void {
     .option('--survive <kind,...>', 'require that it survives the loss of any node, site or region', repeatable, [])
     .option('--down <name,...>', 'nodes or sites that are down; nodes are named n1, n2, … by default', repeatable, [])
     .option('--behind <name,...>', 'nodes that are up but lag', repeatable, [])
+    .option('--plan <steps>', "check each step of your plan, e.g. 'add-learner d; wait; promote d; remove a'")
     .addOption(noWriteLoss)
     .option('--fault-model <model>', 'crash, byzantine or hybrid; default crash')
     .option('--availability <p>', 'probability that a node is up, e.g. 0.99')
@@ -84,7 +95,7 @@ export function addQuorumCommand(program: Command, cli: CommandContext): void {
     .action(async (_system: unknown, _others: unknown, flags: QuorumFlags, { args }: Command) => {
       const tool = cli.registry.find('analyze_quorum');
       const assignments = [...fieldAssignments(FIELDS, flags), ...clusterAssignments(args, flags)];
-      const input = applyAssignments({}, assignments, inputSchemaOf(tool));
+      const input = applyAssignments(defined({ plan: flags.plan }), assignments, inputSchemaOf(tool));
       const files = pictureFiles(tool, flags);
       const exitCode = await runCall(cli, tool, requestFiles(input, files), {
         json: flags.json === true,

@@ -3,6 +3,7 @@ import type { AnyQuorumReport, QuorumReport } from '../../../../tools/analyze-qu
 import { plural } from '../../../kernel/format.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 import type { Input } from '../advice/shell-command.ts';
+import { planOverview } from './plan.ts';
 
 /** Fields of the brief result that the list of properties replaces. */
 const REPLACED = ['checks', 'node_count', 'failure_tolerance', 'intersection', 'resilience'];
@@ -11,7 +12,10 @@ const REPLACED = ['checks', 'node_count', 'failure_tolerance', 'intersection', '
 const QUORUM_FIELDS = ['quorum_size', 'read_quorums', 'write_quorums', 'strategy'];
 
 export function quorumOverview(brief: ToolResult, given: AnyQuorumReport): ToolResult {
-  const { summary, verdict, basis, exercised: _, ...details } = brief;
+  const { summary, verdict, basis, exercised: _, plan: __, ...details } = brief;
+  // The quorums of a membership change are joint ones, which a sequence of single changes does not use.
+  if (given.plan !== undefined)
+    return { summary, verdict, basis, ...planOverview(given.plan), assumptions: details.assumptions };
   if (given.write_quorums === undefined) return { summary, verdict, basis };
   const report = given as QuorumReport;
   const needsIntersection = report.intersection.read_write.required > 0;

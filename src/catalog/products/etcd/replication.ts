@@ -68,7 +68,7 @@ export const replication: Replication = {
     }),
     settings: { pre_vote: true, check_quorum: true, reads: consistency === 's' ? 'local' : 'read_index' },
   }),
-  reconfiguration: { catchesUpFirst: true, addsOnlyIfHealthy: true, relaxedIn: '3.5.30 and 3.6.11' },
+  reconfiguration: { catchesUpFirst: true, learnersMax: 1, addsOnlyIfHealthy: true, relaxedIn: '3.5.30 and 3.6.11' },
   facts: [
     fact(
       SOURCE,

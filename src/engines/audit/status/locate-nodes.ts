@@ -82,7 +82,10 @@ function podOf(node: SeenNode, pods: readonly Pod[], { caveats }: Findings): Pod
     only(named.filter(({ namespace = '' }) => labels.includes(namespace))) ??
     only(pods.filter(({ ip }) => ip !== undefined && ip === node.address));
   if (exact !== undefined) return exact;
-  const byOrdinal = only(pods.filter(({ name }) => node.podPattern?.test(name) === true));
+  const { cluster } = node;
+  const isOfCluster = ({ name, namespace }: Pod): boolean =>
+    cluster === undefined || namespace === cluster || name.startsWith(`${cluster}-`);
+  const byOrdinal = only(pods.filter((pod) => node.podPattern?.test(pod.name) === true && isOfCluster(pod)));
   if (byOrdinal !== undefined) addOnce(caveats, 'Node ids are assumed to equal the ordinals of their pods.');
   return byOrdinal;
 }

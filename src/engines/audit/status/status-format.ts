@@ -8,6 +8,8 @@ import type { Source } from './source.ts';
 export interface SeenNode extends ClusterNode {
   /** Host name or IP address, without a port. */
   readonly address?: string | undefined;
+  /** The folder of its output, if the product has several clusters. */
+  readonly cluster?: string;
 }
 
 /** Stands for the nodes of output that names none. */
@@ -109,7 +111,7 @@ export function latestByKey<Item>(
   }
   if (conflict !== undefined)
     gaps.push(
-      `${excerpt(conflict)} appears twice with different states; the last was used. Pass one capture of one cluster.`,
+      `${excerpt(conflict)} appears twice with different states; the last was used. Pass one capture, with a folder for each cluster.`,
     );
   return latest;
 }

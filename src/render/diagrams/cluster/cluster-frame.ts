@@ -30,6 +30,8 @@ const THEME: Theme = {
     'good-fill': '#dafbe1',
     bad: '#a40e26',
     'bad-fill': '#ffebe9',
+    warn: '#7d4e00',
+    'warn-fill': '#fff8c5',
   },
   dark: {
     paper: '#0d1117',
@@ -42,6 +44,8 @@ const THEME: Theme = {
     'good-fill': '#12261e',
     bad: '#ff7b72',
     'bad-fill': '#3c1618',
+    warn: '#e3b341',
+    'warn-fill': '#2e2408',
   },
 };
 
@@ -63,6 +67,9 @@ const RULES = [
   '.cl-ring{fill:none;stroke:var(--muted);stroke-width:1.5}',
   '.cl-good{fill:var(--good)}',
   '.cl-bad{fill:var(--bad)}',
+  '.cl-warn{fill:var(--warn)}',
+  '.cl-warn-cell{fill:var(--warn-fill)}',
+  '.cl-small{font-size:11px}',
   '.cl-good-cell{fill:var(--good-fill)}',
   '.cl-bad-cell{fill:var(--bad-fill);stroke:var(--bad)}',
   '.cl-tick,.cl-cross{fill:none;stroke-width:2;stroke-linecap:round;stroke-linejoin:round}',

@@ -15,11 +15,12 @@ const SITE_GAP_PX = 9;
 const STRIP_HEIGHT_PX = 20;
 
 type Nodes = readonly DiagramClusterNode[];
-type Mark = (x: number, y: number) => string;
+export type Mark = (x: number, y: number) => string;
 
-const DOT: Mark = (cx, cy) => element('circle', { cx, cy, r: 4.5, class: 'cl-dot' });
-const RING: Mark = (cx, cy) => element('circle', { cx, cy, r: 4, class: 'cl-ring' });
-const CROSS: Mark = (x, y) => element('path', { d: `M${px(x - 3.5)} ${px(y - 3.5)}l7 7m0-7l-7 7`, class: 'cl-cross' });
+export const DOT: Mark = (cx, cy) => element('circle', { cx, cy, r: 4.5, class: 'cl-dot' });
+export const RING: Mark = (cx, cy) => element('circle', { cx, cy, r: 4, class: 'cl-ring' });
+export const CROSS: Mark = (x, y) =>
+  element('path', { d: `M${px(x - 3.5)} ${px(y - 3.5)}l7 7m0-7l-7 7`, class: 'cl-cross' });
 const TICK: Mark = (x, y) => element('path', { d: `M${px(x - 4)} ${px(y)}l3 3.5l5.5-7.5`, class: 'cl-tick' });
 
 export function lossTable({ heading, rows }: LossTable, nodes: Nodes): Part {
