@@ -11,6 +11,7 @@ import {
   unusedArguments,
 } from '../../src/kernel/ignored-arguments.ts';
 import { arg, text } from '../../src/kernel/text.ts';
+import { findClaimKind } from '../../src/runtime/schemas/claim.ts';
 import type { HandoffRequest } from '../../src/runtime/schemas/handoff.ts';
 import type { ProposedSolution } from '../../src/runtime/schemas/solution.ts';
 import { type Problem, situationOf } from './problem.ts';
@@ -48,7 +49,14 @@ export function ignoredInReview(problem: Problem, solution: ProposedSolution): I
   );
   const isAboutOutage =
     (solution.summary ?? solution.configuration) !== undefined || claims.some(({ kind }) => kind === 'writable_now');
+  const isAboutLatency =
+    problem.max_write_latency_ms !== undefined || claims.some(({ kind }) => findClaimKind(kind) === 'commits_within');
   return [
+    ...ignoredWhen(
+      !isAboutLatency && solution.write_path === undefined,
+      ['problem.client_sites', 'solution.configuration.leader_site'],
+      'the solution makes no commits_within claim',
+    ),
     ...ignoredWhen(true, unusedNumbers, 'that kind of claim does not use this number'),
     ...ignoredWhen(problem.product === undefined, ['problem.settings'], 'no system is given'),
     ...ignoredWhen(!isAboutOutage, ['problem.down'], 'the solution makes no writable_now claim'),

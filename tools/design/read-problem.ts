@@ -9,6 +9,7 @@ import { usualSize } from '../../src/deployment/survival/product-model.ts';
 import { survivalRequest } from '../../src/deployment/survival/request.ts';
 import { splitTimers } from '../../src/deployment/timers.ts';
 import { requireModeled } from '../../src/deployment/unmodeled-settings.ts';
+import { isMeasuredRegion } from '../../src/engines/simulator/latency/site-regions.ts';
 import type { Budget } from '../../src/kernel/budget.ts';
 import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import type { Adjustment, Adjustments, InputRule } from '../../src/kernel/input-rules.ts';
@@ -24,6 +25,7 @@ type Adjusted = Adjustment<DistributedProblem> | undefined;
 export const PROBLEM_RULES = [
   replaceUnmodeledProduct,
   selectPartitionedProduct,
+  requireClientSites,
   read,
 ] satisfies InputRule<DistributedProblem>[];
 
@@ -50,6 +52,28 @@ function selectPartitionedProduct(problem: DistributedProblem): Adjusted {
   if (type !== 'partitioning' || id === undefined || settings !== undefined) return undefined;
   if (substitutionNote(system, 'replication') === '' || (nodesOf(problem) ?? nodesMin) < nodesMin) return undefined;
   return { change: { system: id }, conditions: [`The model of ${productById(id).title} is used for ${system}.`] };
+}
+
+function requireClientSites({ sites, client_sites: clients = [] }: DistributedProblem): undefined {
+  if (clients.length === 0) return;
+  const names = Object.keys(sites ?? {});
+  if (names.length === 0)
+    fail('input/missing', {
+      message: 'the distance of the clients depends on where the nodes are',
+      path: 'sites',
+      received: `client_sites ${renderReceived(clients)}`,
+      expected: 'the number of nodes at each site',
+      nextStep: text`Add e.g. ${arg('sites', { 'us-east-1': 2, 'us-east-2': 2, 'us-west-2': 1 })}, or omit ${arg('client_sites')}.`,
+    });
+  const index = clients.findIndex((name) => !names.includes(name) && !isMeasuredRegion(name));
+  if (index >= 0)
+    fail('input/invalid', {
+      message: 'the clients are neither at a site of the cluster nor in a cloud region with measured distances',
+      path: `client_sites[${index}]`,
+      received: renderReceived(clients[index]),
+      expected: `one of ${names.join(', ')}, or a region such as eu-west-1`,
+      nextStep: text`Name the nearest site, e.g. ${arg('client_sites', names.slice(0, 1))}, and add your own round trip to it.`,
+    });
 }
 
 function read(problem: DistributedProblem, budget: Budget): Adjustments<Problem> {

@@ -26,6 +26,7 @@ import { classifySentences } from './review/recomputed.ts';
 import { checkImplementations, checkReferences } from './review/references.ts';
 import { checkRequirements } from './review/requirements.ts';
 import { checkRetries } from './review/retries.ts';
+import { checkTargets } from './review/targets.ts';
 import { checkTimeouts } from './review/timeouts.ts';
 import type { SolveContext } from './solution/plan.ts';
 
@@ -57,9 +58,11 @@ export function reviewSolution(
   const feasibility = checkFeasibility(context);
   const referenceChecks = checkReferences(solution);
   const implementations = checkImplementations(affirmed, context);
+  const targets = checkTargets(affirmed.protocol, context);
   const checks = [
     ...feasibility,
     ...checkRequirements({ ...affirmed, configuration: proposed.configuration }, context),
+    ...targets.checks,
     ...checkProtocol(affirmed, context),
     ...withProductSizes(checkConfiguration(context), solution, context),
     ...checkTimeouts(context),
@@ -79,6 +82,7 @@ export function reviewSolution(
     unread: [
       ...(isUndecided ? [UNMODELED_SETTING] : []),
       ...(hasProduct(problem) && hasUncheckedReads(problem) ? [UNCHECKED_READS] : []),
+      ...targets.unread,
       ...unread,
     ],
     violations,

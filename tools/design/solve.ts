@@ -20,7 +20,7 @@ import { planReplication } from './problem-types/replication.ts';
 import { planTransactions } from './problem-types/transaction.ts';
 import { productAnswer, productShortfall } from './product/answer.ts';
 import { matchesDesign, productFindings, productSolution, runsDesignProtocol } from './product/product-solution.ts';
-import { designFor } from './product/search.ts';
+import type { ProductDesign } from './product/search.ts';
 import { designAnswer, designShortfall, productDetails, productUsesProtocol } from './solution/answer.ts';
 import { checklistFor } from './solution/checklist.ts';
 import { explorationEvidence, simulationEvidence } from './solution/describe-results.ts';
@@ -40,6 +40,10 @@ import { describeScenarios } from './solution/scenarios.ts';
 import { simulateGroup } from './solution/simulate-group.ts';
 import { gossipMsOf } from './solution/timeouts.ts';
 import { writeDiagram } from './solution/write-diagram.ts';
+import { missedTargets, withTargets } from './targets/answer.ts';
+import type { Comparison } from './targets/choice.ts';
+import { genericChoice } from './targets/generic-options.ts';
+import { productChoice } from './targets/product-options.ts';
 
 export interface SolveResult {
   /** The solution with its answer rendered, as a review or a handoff reads it. */
@@ -67,9 +71,8 @@ const PLANNERS: Readonly<Record<Problem['problem_type'], Planner>> = {
 
 /** The product, if any, must have a model. Fails with `solution/infeasible` if no protocol can solve the problem. */
 export function solve(given: Problem, context: SolveContext): SolveResult {
-  const design = hasProduct(given) ? designFor(given) : undefined;
+  const { design, requirements, comparison } = chooseDesign(given, context);
   const problem = design?.deployment ?? given;
-  const requirements = designRequirements(problem);
   const plan = PLANNERS[requirements.type](requirements, context);
   const { group, layer } = plan;
   const situation = situationOf({ ...problem, nodes: group.nodes });
@@ -113,21 +116,47 @@ export function solve(given: Problem, context: SolveContext): SolveResult {
       : productAnswer(
           product,
           productDetails(plan, requirements, product.situation, runsDesignProtocol(product.design.deployment, plan)),
+          comparison && missedTargets(comparison),
         );
-  const { answer } = addToAnswer({ answer: described }, ignoredProblemNotes(given, nodesOf(given) ?? group.nodes));
-  return {
-    solution: {
-      ...(product === undefined ? solution : productSolution(solution, plan, product)),
-      ...renderAnswer(answer),
+  const missedGoals = product === undefined ? designShortfall(problem, group, situation) : productShortfall(product);
+  const { shortfall, ...targeted } = withTargets(
+    {
+      solution: product === undefined ? solution : productSolution(solution, plan, product),
+      answer: described,
+      shortfall: missedGoals,
     },
+    comparison,
+  );
+  const { answer } = addToAnswer(targeted, ignoredProblemNotes(given, nodesOf(given) ?? group.nodes));
+  return {
+    solution: { ...targeted.solution, ...renderAnswer(answer) },
     answer,
-    shortfall: product === undefined ? designShortfall(problem, group, situation) : productShortfall(product),
+    shortfall,
     design:
       product === undefined || matchesDesign(product.design.deployment, plan, product.situation) ? solution : undefined,
     deployment: problem,
     findings: findingsOf([...observations, ...(plan.compared ?? [])], explorations),
     plan,
   };
+}
+
+interface ChosenDesign {
+  /** Undefined without a product. */
+  readonly design: ProductDesign | undefined;
+  readonly requirements: Requirements;
+  /** Undefined if the problem has no write latency, RPO or clients. */
+  readonly comparison: Comparison | undefined;
+}
+
+function chooseDesign(problem: Problem, context: SolveContext): ChosenDesign {
+  if (hasProduct(problem)) {
+    const { design, comparison } = productChoice(problem);
+    return { design, requirements: designRequirements(design.deployment), comparison };
+  }
+  const planFor = (requirements: Requirements): Plan =>
+    PLANNERS[requirements.type](requirements, { ...context, isBrief: true });
+  const { design: requirements, comparison } = genericChoice(problem, planFor);
+  return { design: undefined, requirements, comparison };
 }
 
 function groupExplorations(group: ReplicaGroup, context: SolveContext): Exploration[] {

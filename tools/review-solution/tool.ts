@@ -11,7 +11,7 @@ import {
   trailingFields,
   verdictSchema,
 } from '../../src/runtime/schemas/common-fields.ts';
-import { problemFields } from '../../src/runtime/schemas/problem.ts';
+import { problemSchema } from '../../src/runtime/schemas/problem.ts';
 import { type ProposedSolution, proposedSolutionSchema } from '../../src/runtime/schemas/solution.ts';
 import { deploymentField } from '../../src/runtime/schemas/system.ts';
 import { copied } from '../../src/runtime/schemas/unlisted.ts';
@@ -21,23 +21,10 @@ import { PROBLEM_RULES } from '../design/read-problem.ts';
 import type { Check } from '../design/review/check.ts';
 import { type Review, reviewSolution } from '../design/review.ts';
 
-/** The tool list shows these fields only once, under `solve_problem`. */
-const reviewedProblem = z.strictObject({
-  ...problemFields,
-  nodes: problemFields.nodes,
-  failure_tolerance: problemFields.failure_tolerance,
-  consistency_requirement: problemFields.consistency_requirement,
-  network_assumptions: problemFields.network_assumptions,
-  system: problemFields.system,
-  settings: problemFields.settings,
-  sites: problemFields.sites,
-  down: problemFields.down,
-});
-
 const input = z.strictObject({
-  problem: copied(reviewedProblem.describe('As for solve_problem.')),
+  problem: copied(problemSchema.describe('As for solve_problem.')),
   solution: proposedSolutionSchema.describe(
-    'E.g. {"protocol":"Raft","claims":[{"kind":"survives_failures","failures":2},{"kind":"linearizable"}],"configuration":{"quorum_size":3}}; an unknown kind lists all.',
+    'E.g. {"protocol":"Raft","claims":[{"kind":"survives_failures","failures":2}],"configuration":{"quorum_size":3}}; an unknown kind lists all.',
   ),
   response_format: responseFormatField,
 });
@@ -97,8 +84,8 @@ function forProblem(rule: InputRule<Problem>): InputRule<Input> {
 export const reviewSolutionTool = defineTool({
   name: 'review_solution',
   title: 'Review a proposed solution',
-  description: 'Recomputes the claims and settings of a design and reports what is false.',
-  useWhen: 'you are about to give or accept a design',
+  description: 'Finds the false claims and settings of a design.',
+  useWhen: 'giving or accepting one',
   notFor: 'designing one (solve_problem)',
   input,
   output,

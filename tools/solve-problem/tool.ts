@@ -40,9 +40,9 @@ export const solveProblem = defineTool({
   title: 'Solve a distributed problem',
   description:
     'Designs consensus, replication, partitioning, transactions or conflict resolution: protocol (Raft, Paxos, ' +
-    'Byzantine PBFT), settings, proof, simulated failures; or the theorem (CAP, FLP) that rules it out.',
+    'Byzantine PBFT), settings, leader site, proof; or the theorem (CAP) against it.',
   useWhen: 'choosing an architecture',
-  notFor: 'quorum sizes (analyze_quorum) or checking a design (review_solution)',
+  notFor: 'quorum sizes (analyze_quorum) or reviews (review_solution)',
   input,
   output: solutionSchema,
   showsPage: true,
@@ -114,7 +114,12 @@ export const solveProblem = defineTool({
   brief: (solution) => ({
     ...briefSolution(solution),
     claims: solution.claims,
-    ...defined({ write_outage: solution.write_outage, specification: solution.specification }),
+    ...defined({
+      write_outage: solution.write_outage,
+      write_path: solution.write_path,
+      nearest_designs: solution.nearest_designs,
+      specification: solution.specification,
+    }),
   }),
 });
 

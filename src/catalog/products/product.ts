@@ -5,7 +5,9 @@
 
 import type { ElectionSettings } from '../../engines/elections/election-system.ts';
 import type { LogLines } from '../../engines/logs/model/log-format.ts';
+import type { SettingValues } from '../../engines/protocols/settings.ts';
 import type { Recovery } from '../../engines/recovery/runbook.ts';
+import type { Fact } from '../../kernel/fact.ts';
 import type { Configuration } from './configuration.ts';
 import type { Replication } from './replication.ts';
 import type { RunbookScope } from './runbook-scope.ts';
@@ -37,10 +39,20 @@ export interface Product extends Partial<Facets> {
   readonly isSqlCompatible?: true;
   /** Without it, only the modeled settings and those in `common-settings.ts` have a class. */
   readonly configuration?: Configuration;
+  /** Absent if no way to choose the site of the leader is known. */
+  readonly leaderControl?: LeaderControl;
+  /** The settings with which a commit waits for the first standbys that respond, instead of chosen ones. */
+  readonly quorumCommit?: SettingValues;
   readonly timeoutGuides?: readonly TimeoutGuide[];
   readonly runbookScope?: RunbookScope;
   /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */
   readonly alsoFor?: { readonly [facet in Facet]?: readonly string[] };
+}
+
+export interface LeaderControl {
+  /** True if the leader returns by itself after a failover. Otherwise an operator must move it back. */
+  readonly isPinned: boolean;
+  readonly fact: Fact;
 }
 
 /** One facet of a product, together with the product's id, title and versions. */

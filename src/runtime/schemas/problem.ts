@@ -5,6 +5,8 @@ import { downField, sitesField, systemField, systemSettingsField } from './syste
 import { terse } from './unlisted.ts';
 
 export const LATENCY_MS_MAX = 600_000;
+const RPO_MS_MAX = 30 * 86_400_000;
+const CLIENT_SITES_MAX = 50;
 
 const networkAssumptions = z
   .strictObject({
@@ -38,6 +40,31 @@ export const problemFields = {
   settings: systemSettingsField,
   sites: sitesField,
   down: downField,
+  max_write_latency_ms: terse(
+    z
+      .int()
+      .min(1)
+      .max(LATENCY_MS_MAX)
+      .optional()
+      .describe('Longest network time of a write, from the client to its acknowledgment, milliseconds, e.g. 20.'),
+  ),
+  rpo_ms: terse(
+    z
+      .int()
+      .min(0)
+      .max(RPO_MS_MAX)
+      .optional()
+      .describe('Recovery point objective: the acknowledged writes that a failure may lose, milliseconds, e.g. 0.'),
+  ),
+  client_sites: terse(
+    z
+      .array(z.string().min(1).max(64))
+      .max(CLIENT_SITES_MAX)
+      .optional()
+      .describe(
+        'Sites or cloud regions of the clients that write, e.g. ["us-east-1"]. Default: the site of the leader.',
+      ),
+  ),
 };
 
 export const problemSchema = z.strictObject(problemFields);

@@ -47,6 +47,44 @@ const rangeMs = z.object({
   max: z.int().min(0).describe('Upper bound, milliseconds.'),
 });
 
+const settingsSchema = z.record(z.string(), z.union([z.string().max(100_000), z.number(), z.boolean()]));
+
+const writeFigures = {
+  latency_ms: rangeMs
+    .partial({ max: true })
+    .optional()
+    .describe('Network time of a write for the farthest client, with all nodes up. It has no max if none is known.'),
+  lossless_node_failures: z
+    .int()
+    .min(0)
+    .describe('Node failures that are shown to lose no acknowledged write, up to the required number.'),
+  lossless_site_loss: z
+    .boolean()
+    .optional()
+    .describe('True if the loss of any site is shown to lose no acknowledged write. Absent without several sites.'),
+};
+
+const writePathSchema = z.object({
+  ...writeFigures,
+  latency_verdict: verdictSchema.optional().describe('Whether the design meets max_write_latency_ms.'),
+  rpo_verdict: verdictSchema.optional().describe('Whether the design meets rpo_ms.'),
+  leader_source: z.string().optional().describe('URL of the source on how the named product chooses its leader.'),
+});
+
+const nearestDesignSchema = z.object({
+  keeps: z
+    .enum(['rpo', 'latency', 'both'])
+    .describe(
+      'rpo: the fastest design that keeps the RPO. latency: the one with the least loss that keeps the latency.',
+    ),
+  design: z.string().describe('The protocol or the product, and how it acknowledges a write.'),
+  settings: settingsSchema.optional().describe('Settings of the named product.'),
+  sites: z.record(z.string(), z.int().min(1)).optional().describe('Nodes of the named product at each site.'),
+  leader_site: z.string().optional().describe('The site of the leader.'),
+  ...writeFigures,
+  drawback: z.string().optional().describe('What else this design gives up or needs.'),
+});
+
 const configurationSchema = z.object({
   nodes: z.int().min(1).describe('Number of nodes.'),
   failure_tolerance: z.int().min(0).describe('Number of failures tolerated.'),
@@ -59,8 +97,8 @@ const configurationSchema = z.object({
   gossip_interval_ms: milliseconds.optional().describe('Time between two gossip exchanges of a replica, milliseconds.'),
   partitions: z.int().min(1).optional().describe('Number of partitions of the data.'),
   sites: z.record(z.string(), z.int().min(1)).optional().describe('Nodes of the named product at each site.'),
-  settings: z
-    .record(z.string(), z.union([z.string().max(100_000), z.number(), z.boolean()]))
+  leader_site: z.string().optional().describe('The site of the leader that gives the clients the lowest latency.'),
+  settings: settingsSchema
     .optional()
     .describe('Settings of the named product: yours, with the changes that the design needs.'),
   write_latency_ms: rangeMs.optional().describe('Time that the leader of the named product waits for its replicas.'),
@@ -97,6 +135,13 @@ export const solutionSchema = z.object({
     .describe('Effect of each failure, and how the system recovers.'),
   configuration: configurationSchema.optional().describe('Settings; absent if the named product is not modeled.'),
   write_outage: writeOutageSchema.optional(),
+  write_path: writePathSchema
+    .optional()
+    .describe('Latency and loss of writes, if the problem has max_write_latency_ms, rpo_ms or client_sites.'),
+  nearest_designs: z
+    .array(nearestDesignSchema)
+    .optional()
+    .describe('The nearest design on each side, if this one is not shown to meet both the latency and the RPO.'),
   deployment: deploymentField,
   claims: z.array(claimSchema).describe('Claims of the design, in the form that review_solution checks.'),
   alternatives: z
@@ -217,6 +262,8 @@ export const proposedSolutionSchema = z.strictObject({
   next_calls: passthroughField(unreadCalls, 'Suggested calls; not reviewed.'),
   reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
   write_outage: passthroughField(writeOutageSchema, 'Outage; compared with the design of solve_problem.'),
+  write_path: passthroughField(writePathSchema, 'Write path; compared with the design of solve_problem.'),
+  nearest_designs: passthroughField(z.array(nearestDesignSchema).max(2), 'Compared with those of solve_problem.'),
   deployment: passthroughField(deploymentField.unwrap(), 'Deployment; not reviewed.'),
   handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
   cluster_svg: unlisted(clusterPictureFields.cluster_svg),

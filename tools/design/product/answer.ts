@@ -14,9 +14,11 @@ import { type ProductProblem, requestOf } from '../problem.ts';
 import { productFact } from '../review/products.ts';
 import { describeAssumedDistance, describeGivenDistance } from '../solution/distances.ts';
 import { formatLeaders, formatWait, type Wait } from '../solution/replica-wait.ts';
+import { meetsTargets } from '../targets/product-options.ts';
+import { hasTargets } from '../targets/targets.ts';
 import { formatOutage } from './failover.ts';
 import { dropsWrites, failuresOf, type Goal, hasUncheckedReads, unmetConsistency, verdictOn } from './goals.ts';
-import { otherProductFor, type ProductDesign } from './search.ts';
+import { otherProductsFor, type ProductDesign } from './search.ts';
 
 export interface ProductFindings {
   /** As the caller gave it. */
@@ -32,7 +34,8 @@ export interface ProductFindings {
   readonly latency: string | undefined;
 }
 
-export function productAnswer(findings: ProductFindings, details: Answer['details'] = []): Answer {
+/** `missedTargets` is the verdict on the write latency and the RPO. */
+export function productAnswer(findings: ProductFindings, details: Answer['details'], missedTargets: Shortfall): Answer {
   const { problem, design, situation, configuration } = findings;
   const { product, down } = design.deployment;
   const { title } = product;
@@ -48,11 +51,11 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
     situation.isWritable === false ? situation.sentences[0] : '',
     verdict === 'unknown' ? describeUndecided(title, findings) : '',
     describeProductScope(title, problem),
-    describeChanges(findings, verdict !== undefined),
+    describeChanges(findings, (verdict ?? missedTargets) !== undefined),
     describeTolerance(title, findings),
     ...situation.sentences,
     shortfall?.goal === 'writes' ? '' : describeLoss(findings),
-    shortfall && describeOtherProduct(problem),
+    shortfall !== undefined || missedTargets === 'violated' ? describeOtherProduct(problem) : '',
     ...(down === undefined ? describeFigures(findings) : []),
     // The scope decides the result of an outage too. The general caveat would only repeat its explanation.
     situation.scope ?? (down === undefined ? mainCaveatOf(product, configuration.nodes) : ''),
@@ -60,7 +63,7 @@ export function productAnswer(findings: ProductFindings, details: Answer['detail
   ]);
   // The summary of an outage has no figure that depends on the distance.
   const facts = [down === undefined ? describeGivenDistance(problem) : undefined];
-  return { outcome, facts, conditions, details: [...details, down === undefined ? undefined : distance] };
+  return { outcome, facts, conditions, details: [...present(details), down === undefined ? undefined : distance] };
 }
 
 export function productShortfall(findings: ProductFindings): Shortfall {
@@ -166,7 +169,7 @@ function describeTolerance(title: string, { problem, situation, configuration }:
 }
 
 function describeOtherProduct(problem: ProductProblem): Text | undefined {
-  const other = otherProductFor(problem)?.deployment.product;
+  const other = otherProductsFor(problem).find(meetsTargets)?.product;
   return other && text`${other.title} can meet every requirement: pass ${arg('system', other.id)}.`;
 }
 
@@ -190,6 +193,9 @@ function describeFigures({ design, configuration, failover, wait }: ProductFindi
   const hasDistances = Object.keys(sites).length > 1 || design.deployment.network_assumptions?.latency_ms !== undefined;
   return [
     failover && `If ${subject} fails, writes stop for ${formatOutage(failover)}${basis}.`,
-    hasDistances && wait?.maxMs ? `Replication adds ${formatWait(wait)} to a write${formatLeaders(wait)}.` : undefined,
+    // With targets, the answer has the latency for the chosen leader instead.
+    hasDistances && wait?.maxMs && !hasTargets(design.deployment)
+      ? `Replication adds ${formatWait(wait)} to a write${formatLeaders(wait)}.`
+      : undefined,
   ];
 }

@@ -53,10 +53,9 @@ export function productFindings(
   const sizes = sizesOf(generic, situation);
   const detected = failoverOf(deployment.product, 2 * distancesOf(deployment).oneWayMs);
   const failover = (situation.furtherFailures ?? sizes.failure_tolerance) > 0 ? detected : undefined;
-  const acknowledgments = acknowledgmentsOf(deployment, situation.replicas ?? sizes.nodes);
+  const acknowledgments = acknowledgmentsOf({ ...deployment, nodes: sizes.nodes });
   const distances = distancesOf(deployment);
-  const wait =
-    acknowledgments && replicaWait(distances, { ...acknowledgments, isSpread: design.met.includes('sites') });
+  const wait = acknowledgments && replicaWait(distances, acknowledgments);
   const latency =
     acknowledgments?.count === 0
       ? 'The leader waits for no replica.'

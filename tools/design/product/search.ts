@@ -49,12 +49,12 @@ export interface ProductDesign {
 type Candidate = Pick<ProductDesign, 'deployment' | 'changed'>;
 
 /** Each candidate costs one analysis of the quorums. */
-const NODES_MAX = 30;
+export const NODES_MAX = 30;
 const ADDED_NODES_MAX = 4;
 const SITES_MIN = 3;
 
-export function designFor(problem: ProductProblem): ProductDesign {
-  const design = searchGoals(problem);
+export function designFor(problem: ProductProblem, goals: readonly Goal[] = goalsOf(problem)): ProductDesign {
+  const design = searchGoals(problem, goals);
   const { deployment, changed } = design;
   // The caller of an outage asks about the cluster as it is.
   const timers = problem.down === undefined ? timersForDistance(deployment) : undefined;
@@ -72,8 +72,7 @@ export function timersForDistance(problem: ProductProblem): SettingValues | unde
     : longerTimers(problem.product, 2 * distancesOf(problem).oneWayMs, Math.min(nodes, NODES_MAX));
 }
 
-function searchGoals(problem: ProductProblem): ProductDesign {
-  const goals = goalsOf(problem);
+function searchGoals(problem: ProductProblem, goals: readonly Goal[]): ProductDesign {
   const given: Candidate = { deployment: problem, changed: {} };
   if (sizeOf(problem) > NODES_MAX) return { ...given, met: [], unmet: goals, isSearched: false };
   const complete = goals.length === 0 ? given : search(problem, goals);
@@ -94,18 +93,15 @@ function searchGoals(problem: ProductProblem): ProductDesign {
   return { ...best, met, unmet: goals.filter((goal) => !met.includes(goal)), isSearched: true };
 }
 
-/** A product of a similar kind that meets every requirement of the problem. */
-export function otherProductFor(problem: ProductProblem): ProductDesign | undefined {
+/** The problem for each product of a similar kind that meets all its goals. */
+export function* otherProductsFor(problem: ProductProblem): Generator<ProductProblem> {
   for (const system of substitutesFor(problem.product.id)) {
     const other = { ...problem, product: readProduct({ system }).product, members: undefined };
-    const goals = goalsOf(other);
-    const found = hasUncheckedReads(other) ? undefined : search(other, goals);
-    if (found !== undefined) return { ...found, met: goals, unmet: [], isSearched: true };
+    if (!hasUncheckedReads(other) && search(other, goalsOf(other)) !== undefined) yield other;
   }
-  return undefined;
 }
 
-function sizeOf(problem: ProductProblem): number {
+export function sizeOf(problem: ProductProblem): number {
   return nodesOf(problem) ?? 2 * failuresOf(problem) + 1;
 }
 
@@ -138,7 +134,9 @@ function search(
 type Entries = readonly (readonly [string, SettingValues[string]])[];
 
 function hasRequirement(problem: ProductProblem): boolean {
-  return problem.failure_tolerance !== undefined || goalsOf(problem).some((goal) => goal !== 'failures');
+  return (
+    (problem.failure_tolerance ?? problem.rpo_ms) !== undefined || goalsOf(problem).some((goal) => goal !== 'failures')
+  );
 }
 
 /** The caller's layout comes first. A given `nodes` is a limit, and the names in `down` fix the placement. */

@@ -21,6 +21,8 @@ export interface Refutation {
 export interface ReviewContext {
   readonly problem: Problem;
   readonly settings: ClaimedSettings;
+  /** `configuration.leader_site`, which is one of the sites. */
+  readonly leaderSite: string | undefined;
   /** The size of one replica group. Smaller than the cluster if the data is partitioned. */
   readonly nodes: number | undefined;
   readonly faultModel: 'crash' | 'byzantine';

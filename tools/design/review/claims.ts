@@ -3,7 +3,6 @@
  * availability, and qualitative claims against known properties of the protocol (`qualities.ts`).
  */
 
-import { protocolCards } from '../../../src/catalog/knowledge/protocol-cards.ts';
 import { productsNamedIn } from '../../../src/catalog/products/catalog.ts';
 import { unconfigured } from '../../../src/deployment/deployment.ts';
 import type { DeploymentAnalysis } from '../../../src/deployment/survival/analysis.ts';
@@ -28,6 +27,7 @@ import { productFact } from './products.ts';
 import { COORDINATED, hasSeveralParts, INDEPENDENT, MAJORITY, MODULO, PRIMARY_BACKUP, RING } from './protocol-names.ts';
 import { QUALITIES } from './qualities.ts';
 import { refuteIndependentLoss, refuteOutage, refuteTolerance, refuteWriteOutage } from './sizes.ts';
+import { reviewLatency } from './targets.ts';
 
 export interface CheckedClaim {
   /** Path into the solution, e.g. `claims[0]`. */
@@ -285,23 +285,9 @@ function checkOutage(down: number, context: ReviewContext): ClaimResult {
   );
 }
 
-/** Counts only network latency, not disks, queues or clients. */
-function checkLatency(latencyMs: number, { problem, isIndependent }: ReviewContext, protocol: string): ClaimResult {
-  const oneWayMs = problem.network_assumptions?.latency_ms;
-  if (oneWayMs === undefined) return notChecked('set problem.network_assumptions.latency_ms');
-  if (isIndependent) return notChecked('a replica responds without waiting for the network');
-  const card = protocolCards().find(({ name }) => name === protocol);
-  const roundTrips = card !== undefined && 'roundTripsPerCommit' in card.performance ? card.performance : undefined;
-  const neededMs = 2 * oneWayMs * Number(roundTrips?.roundTripsPerCommit ?? 1);
-  const refutation = {
-    computed: `a write takes at least ${neededMs} ms`,
-    evidence: `latency_ms is ${oneWayMs} one way`,
-  };
-  return fromRefutation(
-    latencyMs < neededMs ? refutation : undefined,
-    `messages between nodes take ${neededMs} ms, excluding disk and queueing time`,
-    refutation.evidence,
-  );
+function checkLatency(latencyMs: number, context: ReviewContext, protocol: string): ClaimResult {
+  const { verdict, computed, evidence } = reviewLatency(latencyMs, protocol, context);
+  return verdict === 'unknown' ? notChecked(computed) : { verdict, computed, evidence };
 }
 
 const NODES_COMPUTED_MAX = 200;

@@ -1,5 +1,7 @@
 /** Builds the context in which claims are checked: the problem, the configuration and the class of the protocol. */
 
+import { fail, renderReceived } from '../../../src/kernel/failure.ts';
+import { arg, text } from '../../../src/kernel/text.ts';
 import type { ProposedSolution } from '../../../src/runtime/schemas/solution.ts';
 import { type Problem, situationOf } from '../problem.ts';
 import { consistencyOf, nodesOf } from '../solution/requirements.ts';
@@ -21,11 +23,31 @@ export function reviewContext(input: Problem, solution: ProposedSolution): Revie
         ? undefined
         : situationOf({ ...problem, nodes: clusterSize }),
     settings,
+    leaderSite: leaderSiteOf(problem, solution),
     nodes,
     faultModel: problem.network_assumptions?.byzantine_tolerance === true ? 'byzantine' : 'crash',
     isIndependent: !COORDINATED.test(solution.protocol) && (INDEPENDENT.test(solution.protocol) || !mustAgree(problem)),
     hasSeveralGroups: clusterSize !== undefined && nodes !== undefined && nodes < clusterSize,
   };
+}
+
+function leaderSiteOf({ sites = {} }: Problem, { configuration }: ProposedSolution): string | undefined {
+  const given = configuration?.leader_site;
+  const names = Object.keys(sites);
+  if (given === undefined) return undefined;
+  return (
+    names.find((name) => name === given) ??
+    fail('input/invalid', {
+      message: 'the leader must be at a site of the cluster',
+      path: 'solution.configuration.leader_site',
+      received: renderReceived(given),
+      expected: names.length === 0 ? 'a key of problem.sites, which is missing' : `one of ${names.join(', ')}`,
+      nextStep:
+        names[0] === undefined
+          ? text`Add e.g. ${arg('problem.sites', { paris: 2, rome: 1 })}, or omit leader_site.`
+          : text`Write e.g. ${arg('solution.configuration.leader_site', names[0])}.`,
+    })
+  );
 }
 
 /** Whether replicas must coordinate before they respond. */

@@ -27,6 +27,13 @@ export const MAJORITY = /\b(?:majority|quorums?|raft|paxos)\b/i;
 export const INDEPENDENT =
   /\b(?:crdts?|conflict-free|gossip|anti-entropy|dynamo(?:-style)?|cassandra|riak|scylla\w*|leaderless|last[- ]write(?:r)?[- ]wins|lww|vector clocks?|version vectors?|eventual\w*|multi-(?:leader|master|primary)|active-active|operational transform\w*|asynchronous\w*|async)\b/i;
 
+export const ASYNCHRONOUS = /\b(?:async(?:hronous(?:ly)?)?|log shipping)\b/i;
+export const TWO_PHASE = /\b(?:2pc|two-phase commit|xa)\b/i;
+
+/** One leader commits a write in one round trip to its nearest replicas. */
+export const ONE_ROUND_TRIP =
+  /\b(?:raft|(?<!fast |fab |byzantine )(?:multi-?)?paxos|zab|zookeeper|viewstamped|vsr|etcd|primary|leader)\b/i;
+
 export const CRASH_ONLY =
   /\b(raft|(?:multi-?|fast |flexible )?paxos|zab|zookeeper|viewstamped|primary[- ]backup|etcd|two-phase commit|2pc|dynamo|cassandra)\b/i;
 export const BYZANTINE_TOLERANT = /\b(pbft|\w*bft|byzantine|hotstuff|tendermint|hot-stuff|fab paxos)\b/i;

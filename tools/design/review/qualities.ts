@@ -3,7 +3,17 @@
  * that matches the protocol name applies. If no rule matches, the claim is not checked.
  */
 import type { ClaimKind } from '../../../src/runtime/schemas/claim.ts';
-import { BYZANTINE_TOLERANT, COORDINATED, CRASH_ONLY, INDEPENDENT, RANGE, RING, UNISOLATED } from './protocol-names.ts';
+import {
+  ASYNCHRONOUS,
+  BYZANTINE_TOLERANT,
+  COORDINATED,
+  CRASH_ONLY,
+  INDEPENDENT,
+  RANGE,
+  RING,
+  TWO_PHASE,
+  UNISOLATED,
+} from './protocol-names.ts';
 
 export interface QualityRule {
   /** The protocols to which the rule applies; all if undefined. */
@@ -15,8 +25,6 @@ export interface QualityRule {
 }
 
 const LAST_WRITER_WINS = /\b(?:last[- ]write(?:r)?[- ]wins|lww)\b/i;
-const ASYNCHRONOUS = /\b(?:async(?:hronous(?:ly)?)?|log shipping)\b/i;
-const TWO_PHASE = /\b(?:2pc|two-phase commit|xa)\b/i;
 const THREE_PHASE = /\b(?:3pc|three-phase commit)\b/i;
 const MERGED = /\b(?:crdts?|conflict-free|multi-value|siblings|version vectors?)\b/i;
 /** Randomized agreement, and registers, which do not need agreement. */

@@ -80,7 +80,7 @@ function compare(
     unread: [
       ...unknownProtocol(solution, context, isSolved ? solved.value.solution.protocol : undefined),
       ...unknownSettings(solution, settings, (isSolved ? solved.value.solution.configuration : undefined) ?? {}),
-      ...otherOutage(solution, isSolved ? solved.value.solution : {}),
+      ...otherFigures(solution, isSolved ? solved.value.solution : {}),
       ...classified.flatMap(({ unread }) => unread),
     ],
   };
@@ -99,12 +99,16 @@ function unknownProtocol(
   return isKnown && !isInconclusive ? [] : [{ path: 'protocol', text: protocol }];
 }
 
-function otherOutage(
-  { write_outage: claimed }: ProposedSolution,
-  generated: { readonly write_outage?: unknown },
+/** The fields that hold only if `solve_problem` gives the same figures. */
+const COMPUTED_FIELDS = ['write_outage', 'write_path', 'nearest_designs'] as const;
+
+function otherFigures(
+  solution: ProposedSolution,
+  generated: Partial<Record<(typeof COMPUTED_FIELDS)[number], unknown>>,
 ): ClaimedText[] {
-  const isSame = claimed === undefined || canonicalJson(claimed) === canonicalJson(generated.write_outage ?? {});
-  return isSame ? [] : [{ path: 'write_outage', text: 'it differs from the outage that solve_problem gives' }];
+  return COMPUTED_FIELDS.filter(
+    (path) => solution[path] !== undefined && canonicalJson(solution[path]) !== canonicalJson(generated[path] ?? {}),
+  ).map((path) => ({ path, text: 'it differs from what solve_problem gives' }));
 }
 
 function unknownSettings(
@@ -112,7 +116,7 @@ function unknownSettings(
   settings: ReviewContext['settings'],
   generated: Readonly<Record<string, unknown>>,
 ): ClaimedText[] {
-  const checkedPaths = new Set(Object.values(settings).map(({ path }) => path));
+  const checkedPaths = new Set(['configuration.leader_site', ...Object.values(settings).map(({ path }) => path)]);
   return Object.entries(configuration).flatMap(([name, value]) => {
     const fields = typeof value === 'object' ? Object.entries(value) : [['', value] as const];
     return fields.flatMap(([field, each]) => {

@@ -70,7 +70,7 @@ export function designShortfall(
 }
 
 /** The most replicas of one group at a site, if the groups are spread as evenly as the sites allow. */
-function replicasPerSite(sites: NonNullable<Problem['sites']>, replicas: number): number {
+export function replicasPerSite(sites: NonNullable<Problem['sites']>, replicas: number): number {
   const sizes = Object.values(sites);
   const fits = (most: number): boolean => sizes.reduce((sum, size) => sum + Math.min(size, most), 0) >= replicas;
   return Array.from({ length: replicas + 1 }, (_, most) => most).find(fits) ?? Math.max(0, ...sizes);

@@ -26,6 +26,31 @@ export function distancesOf({ sites = {}, network_assumptions: network }: Proble
   return { ...found, oneWayMs: Math.ceil(Math.max(...roundTripsMs) / 2), unknown };
 }
 
+/** `maxMs` is infinite if no upper bound is known. */
+export interface Bounds {
+  readonly minMs: number;
+  readonly maxMs: number;
+}
+
+export const UNBOUNDED: Bounds = { minMs: 0, maxMs: Infinity };
+
+export function exactly(ms: number): Bounds {
+  return { minMs: ms, maxMs: ms };
+}
+
+export type Site = SiteRegions['sites'][number];
+
+/** The round trip between nodes at two sites of a dataset, or at one. */
+export function roundTrip({ dataset, sites }: SiteRegions, from: Site, to: Site): Bounds {
+  if (from.name === to.name) return exactly(0);
+  const { region: home } = from;
+  if (home === undefined || to.region === undefined) return UNBOUNDED;
+  if (home !== to.region) return exactly(regionRttMs(dataset, home, to.region));
+  // No dataset measures between zones, but the zones of a region are closer than any other region.
+  const others = sites.flatMap(({ region = home }) => (region === home ? [] : regionRttMs(dataset, home, region)));
+  return { minMs: 0, maxMs: Math.min(...others) };
+}
+
 /** A sentence, if the distance of a site is unknown. Timeouts and outages rest on this assumption, and latencies do not. */
 export function describeAssumedDistance(problem: Problem): Text | undefined {
   const { oneWayMs, dataset, unknown } = distancesOf(problem);

@@ -7,7 +7,7 @@ import type { DistributedSolution } from '../../../src/runtime/schemas/solution.
 import type { Distances } from './distances.ts';
 import { type Plan, scopeOf } from './plan.ts';
 import type { ReplicaGroup } from './replica-group.ts';
-import { describeWait, replicaWait } from './replica-wait.ts';
+import { describeWait, phasesWait, replicaWait } from './replica-wait.ts';
 import type { Requirements } from './requirements.ts';
 import { gossipMsOf } from './timeouts.ts';
 
@@ -44,12 +44,7 @@ function latencyOf({ card, candidate, writeQuorum, replicas, oneWayMs }: Replica
   if (isConsensus(card)) {
     const { roundTripsPerCommit: trips } = card.performance;
     const span = `from leader to commit (${plural(trips, 'round trip')} to the fastest quorum)`;
-    if (trips === 1) return describeWait(wait, span, distances);
-    // The later phases run between all replicas, so only the farthest pair bounds them.
-    const hop = replicaWait(distances, { replicas, count: 1, areNearest: false });
-    const maxMs = Math.ceil(trips * (hop?.maxMs ?? 0));
-    const phases = hop && { minMs: hop.minMs === hop.maxMs ? maxMs : undefined, maxMs };
-    return describeWait(distances.unknown.length > 0 ? undefined : phases, span, distances);
+    return describeWait(trips === 1 ? wait : phasesWait(distances, replicas, trips), span, distances);
   }
   if (candidate.messageDelays > 0)
     return describeWait(

@@ -59,7 +59,7 @@ export function replicaGroup(
   const shape =
     candidate.consistency === 'linearizable'
       ? consensusShape(candidate, isOneOfMany ? Math.min(nodes, needed) : nodes)
-      : independentShape(candidate, nodes, failures);
+      : independentShape(candidate, nodes, requirements);
   const system = thresholdSystem(shape);
   const isSticky = consistency === 'causal' && shape.sizes === undefined;
   const reachable = isSticky ? thresholdSystem({ ...shape, replicas: 1 }) : system;
@@ -87,11 +87,13 @@ function consensusShape({ faultModel }: Candidate, replicas: number): Shape {
   return { replicas, failures: failureTolerance, readQuorum: quorumSize, writeQuorum: quorumSize, sizes };
 }
 
-function independentShape({ messageDelays }: Candidate, nodes: number, failures: number): Shape {
+function independentShape({ messageDelays }: Candidate, nodes: number, required: Requirements): Shape {
+  const { failures } = required;
   if (messageDelays === 0) return { replicas: nodes, failures, readQuorum: 1, writeQuorum: 1, sizes: undefined };
   const replicas = Math.min(nodes, replicasFor(failures));
   const minoritySize = Math.min(failures, replicas - failures);
-  return { replicas, failures, readQuorum: 1, writeQuorum: Math.max(1, minoritySize), sizes: undefined };
+  const { writeQuorum = Math.max(1, minoritySize) } = required;
+  return { replicas, failures, readQuorum: 1, writeQuorum, sizes: undefined };
 }
 
 /** Enough replicas for a majority to survive the failures. */

@@ -22,6 +22,8 @@ export interface Requirements {
   readonly nodeAvailability: number;
   /** Missing arguments with their defaults: `latency_ms 1`. */
   readonly defaults: readonly string[];
+  /** The copies that a write waits for in a design without agreement. By default, the minority of a partition. */
+  readonly writeQuorum?: number;
   /** The assumption under which the named product does not survive the required failures. */
   readonly productScope?: string | undefined;
 }

@@ -5,6 +5,7 @@ import type { CommandContext } from '../context.ts';
 import { addCommand, DETAILED } from '../help.ts';
 import { applyAssignments } from '../input/assignments.ts';
 import { type FieldFlags, fieldAssignments } from '../input/field-flags.ts';
+import { repeatable } from '../input/repeatable.ts';
 import { writeOutputFiles } from './output-files.ts';
 import { pictureFiles, requestFiles } from './picture-files.ts';
 import { runCall } from './run-call.ts';
@@ -17,6 +18,9 @@ const FIELDS = {
   latencyMs: 'network_assumptions.latency_ms',
   partitionProbability: 'network_assumptions.partition_probability',
   byzantine: 'network_assumptions.byzantine_tolerance',
+  maxWriteLatencyMs: 'max_write_latency_ms',
+  rpoMs: 'rpo_ms',
+  clientSites: 'client_sites',
 } as const;
 
 interface SolveFlags extends FieldFlags<typeof FIELDS> {
@@ -36,6 +40,10 @@ export function addSolveCommand(program: Command, cli: CommandContext): void {
       ['quorate solve consensus --nodes 5 --failures 2', 'crash-tolerant consensus'],
       ['quorate solve consensus --nodes 7 --failures 2 --byzantine --latency-ms 20', 'Byzantine fault tolerance'],
       ['quorate solve consensus sites.paris=3 sites.rome=2 --html design.html', 'draw the effect of each loss'],
+      [
+        'quorate solve replication sites.us-east-1=1 sites.us-east-2=1 sites.us-west-2=1 --rpo-ms 0',
+        'place the leader',
+      ],
       ['quorate solve consensus --nodes 5 --failures 2 --json | jq .configuration', 'extract one field of the result'],
     ],
   })
@@ -47,6 +55,9 @@ export function addSolveCommand(program: Command, cli: CommandContext): void {
     .option('--latency-ms <ms>', 'one-way latency between nodes')
     .option('--partition-probability <p>', 'probability that a node is partitioned, 0 to 1')
     .option('--byzantine', 'tolerate Byzantine faults as well as crashes')
+    .option('--max-write-latency-ms <ms>', 'longest network time of a write')
+    .option('--rpo-ms <ms>', 'acknowledged writes that a failure may lose, e.g. 0 or 5s')
+    .option('--client-sites <site,...>', 'sites or cloud regions of the clients', repeatable, [])
     .option('--html <file>', 'write an HTML page with the effect of each loss')
     .option('--svg <file>', 'write only the diagram')
     .option('--detailed', DETAILED)

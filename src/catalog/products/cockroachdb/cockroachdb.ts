@@ -10,6 +10,13 @@ export const cockroachdb: Product = {
   title: 'CockroachDB',
   aliases: ['cockroach', 'crdb'],
   versions: ['23.1', '23.2', '24.1', '24.3', '25.2'],
+  leaderControl: {
+    isPinned: true,
+    fact: fact(
+      'https://www.cockroachlabs.com/docs/stable/configure-replication-zones',
+      'In a replication zone, constraints keeps a replica in a region, and lease_preferences places the leaseholder there.',
+    ),
+  },
   replication,
   elections,
   recovery: RUNBOOKS.cockroachdb,

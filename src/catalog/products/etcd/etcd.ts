@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { configuration } from './configuration.ts';
@@ -11,6 +12,13 @@ export const etcd: Product = {
   title: 'etcd',
   aliases: ['etcd3', 'etcdv3', 'kubernetes-control-plane', 'control-plane', 'kubeadm', 'k3s', 'rke2'],
   versions: ['3.4', '3.5', '3.6'],
+  leaderControl: {
+    isPinned: false,
+    fact: fact(
+      'https://github.com/etcd-io/etcd/blob/main/etcdctl/README.md',
+      'The command etcdctl move-leader transfers the leadership to another member.',
+    ),
+  },
   configuration,
   replication,
   elections,

@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { configuration } from './configuration.ts';
@@ -11,6 +12,13 @@ export const kafka: Product = {
   title: 'Kafka',
   aliases: ['apache-kafka', 'kafka-topic', 'confluent', 'strimzi'],
   versions: ['2.4', '3.0', '3.9', '4.0', '4.1'],
+  leaderControl: {
+    isPinned: true,
+    fact: fact(
+      'https://kafka.apache.org/documentation/#basic_ops_leader_balancing',
+      'With auto.leader.rebalance.enable=true, the default, leadership returns to the first replica in the assignment of a partition.',
+    ),
+  },
   configuration,
   replication,
   recovery: RUNBOOKS.kafka,

@@ -11,6 +11,13 @@ export const mysqlGroupReplication: Product = {
   title: 'MySQL Group Replication',
   aliases: ['group-replication', 'innodb-cluster', 'mysql-innodb-cluster', 'mgr', 'mysql-gr'],
   versions: ['8.0', '8.4', '9.0'],
+  leaderControl: {
+    isPinned: false,
+    fact: fact(
+      'https://dev.mysql.com/blog-archive/group-replication-prioritise-member-for-the-primary-member-election/',
+      'A higher group_replication_member_weight prefers a member in the next election of a primary.',
+    ),
+  },
   configuration,
   replication,
   elections,

@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import { PRIMARY_REPLICA } from '../name-qualifiers.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
@@ -11,6 +12,14 @@ export const patroni: Product = {
   title: 'Patroni',
   aliases: ['postgresql-patroni', 'patroni-postgresql', 'spilo', 'zalando', 'postgres-operator'],
   versions: ['4.1'],
+  leaderControl: {
+    isPinned: false,
+    fact: fact(
+      'https://patroni.readthedocs.io/en/latest/yaml_configuration.html',
+      'The tag failover_priority only breaks ties between the most up-to-date standbys in a failover.',
+    ),
+  },
+  quorumCommit: { synchronous_mode: 'quorum' },
   configuration,
   replication,
   elections,

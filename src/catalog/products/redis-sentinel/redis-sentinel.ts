@@ -1,3 +1,4 @@
+import { fact } from '../../../kernel/fact.ts';
 import type { Product } from '../product.ts';
 import { RUNBOOKS } from '../runbooks.generated.ts';
 import { configuration } from './configuration.ts';
@@ -10,6 +11,13 @@ export const redisSentinel: Product = {
   title: 'Redis Sentinel',
   aliases: ['sentinel', 'valkey-sentinel', 'redis-with-sentinel'],
   versions: ['5.0', '6.2', '7.0', '7.2', '7.4', '8.0'],
+  leaderControl: {
+    isPinned: false,
+    fact: fact(
+      'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/',
+      'A lower replica-priority prefers a replica in the next failover.',
+    ),
+  },
   configuration,
   replication,
   elections,

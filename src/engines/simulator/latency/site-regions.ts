@@ -21,3 +21,9 @@ export function regionsOfSites(given: Sites = {}): SiteRegions | undefined {
   });
   return candidates.toSorted((a, b) => b.known - a.known).find(({ known }) => known > 1);
 }
+
+/** True if a dataset has the region that the name denotes. */
+export function isMeasuredRegion(name: string): boolean {
+  const named = regionOfSite(name.toLowerCase());
+  return Object.values(RTT_DATASETS).some(({ regions }) => regions.some((region) => region === named));
+}
