@@ -99,6 +99,7 @@ export function reviewSolution(
     {
       facts: claims.flatMap(({ remarks = [] }) => remarks),
       conditions: [
+        ...targets.conditions,
         ...unknownKindsNote(solution),
         ...uncheckedNote('references', solution.references, referenceChecks),
         ...uncheckedNote('implementations', solution.implementations, implementations),

@@ -83,10 +83,10 @@ function forProblem(rule: InputRule<Problem>): InputRule<Input> {
 
 export const reviewSolutionTool = defineTool({
   name: 'review_solution',
-  title: 'Review a proposed solution',
-  description: 'Finds the false claims and settings of a design.',
+  title: 'Review a solution',
+  description: 'Finds false claims and settings in a design.',
   useWhen: 'giving or accepting one',
-  notFor: 'designing one (solve_problem)',
+  notFor: 'designing (solve_problem)',
   input,
   output,
   briefKeeps: ['violations', 'claims_checked', 'claims', 'not_checked'],

@@ -40,7 +40,7 @@ export const solveProblem = defineTool({
   title: 'Solve a distributed problem',
   description:
     'Designs consensus, replication, partitioning, transactions or conflict resolution: protocol (Raft, Paxos, ' +
-    'Byzantine PBFT), settings, leader site, proof; or the theorem (CAP) against it.',
+    'Byzantine PBFT), settings, proof, CAP theorem limits.',
   useWhen: 'choosing an architecture',
   notFor: 'quorum sizes (analyze_quorum) or reviews (review_solution)',
   input,
@@ -72,6 +72,16 @@ export const solveProblem = defineTool({
     {
       title: 'Concurrent writes to three replicas, each of which accepts writes',
       input: { problem_type: 'conflict', nodes: 3, failure_tolerance: 1, consistency_requirement: 'eventual' },
+    },
+    {
+      title: 'Three regions, writes within 20 ms, and no lost write',
+      input: {
+        problem_type: 'replication',
+        sites: { 'us-east-1': 2, 'us-east-2': 2, 'us-west-2': 1 },
+        max_write_latency_ms: 20,
+        rpo_ms: 0,
+        client_sites: ['us-east-1'],
+      },
     },
     {
       title: 'Five nodes cannot survive two Byzantine failures',

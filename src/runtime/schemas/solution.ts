@@ -68,7 +68,6 @@ const writePathSchema = z.object({
   ...writeFigures,
   latency_verdict: verdictSchema.optional().describe('Whether the design meets max_write_latency_ms.'),
   rpo_verdict: verdictSchema.optional().describe('Whether the design meets rpo_ms.'),
-  leader_source: z.string().optional().describe('URL of the source on how the named product chooses its leader.'),
 });
 
 const nearestDesignSchema = z.object({

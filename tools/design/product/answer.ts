@@ -148,7 +148,9 @@ function describeChanges({ problem, design }: ProductFindings, isPartial: boolea
     met.includes('writes') && !dropsWrites(deployment) ? `It loses no acknowledged write${scope}.` : '';
   if (steps.length === 0) return unmet.length > 0 ? keepsWrites : undefined;
   const subject = problem.problem_type in TOOLS ? `the replication of ${product.title}` : product.title;
-  const purpose = isPartial || unmet.length > 0 ? 'For the closest design' : `For ${subject} to meet the requirements`;
+  // With targets, the answer names other nearest designs too.
+  const partial = hasTargets(problem) ? 'For this design' : 'For the closest design';
+  const purpose = isPartial || unmet.length > 0 ? partial : `For ${subject} to meet the requirements`;
   return present([`${purpose}, ${steps.join(', and ')}.`, unmet.length > 0 ? keepsWrites : '']).join(' ');
 }
 

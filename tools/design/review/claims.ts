@@ -286,8 +286,8 @@ function checkOutage(down: number, context: ReviewContext): ClaimResult {
 }
 
 function checkLatency(latencyMs: number, context: ReviewContext, protocol: string): ClaimResult {
-  const { verdict, computed, evidence } = reviewLatency(latencyMs, protocol, context);
-  return verdict === 'unknown' ? notChecked(computed) : { verdict, computed, evidence };
+  const { verdict, computed, evidence, condition } = reviewLatency(latencyMs, protocol, context);
+  return verdict === 'unknown' ? notChecked(computed) : { verdict, computed, evidence, remarks: [condition] };
 }
 
 const NODES_COMPUTED_MAX = 200;

@@ -7,17 +7,33 @@ import { hasProduct } from '../problem.ts';
 import { sizeOf } from '../product/search.ts';
 import type { Figures } from '../targets/choice.ts';
 import { genericFigures } from '../targets/generic-figures.ts';
-import { describeLatency, unknownLatency } from '../targets/latency.ts';
+import { describeLatency, describeLatencyScope, unknownLatency } from '../targets/latency.ts';
 import { productDurability, productLatency, withLeaderAt } from '../targets/product-figures.ts';
-import { describeDurability, latencyVerdict, rpoVerdict, statedFailure, unknownDurability } from '../targets/targets.ts';
+import {
+  describeDurability,
+  latencyVerdict,
+  rpoVerdict,
+  statedFailure,
+  unknownDurability,
+} from '../targets/targets.ts';
 import type { Check, Refutation, ReviewContext } from './check.ts';
 import { ASYNCHRONOUS, COORDINATED, INDEPENDENT, MAJORITY, PRIMARY_BACKUP } from './protocol-names.ts';
 import type { ClaimedText } from './texts.ts';
 
-type Finding = Refutation & { readonly verdict: VerdictStatus };
+interface Finding extends Refutation {
+  readonly verdict: VerdictStatus;
+  /** A sentence that the verdict depends on, or an empty string. */
+  readonly condition: string;
+}
+
+interface TargetChecks {
+  readonly checks: readonly Check[];
+  readonly unread: readonly ClaimedText[];
+  readonly conditions: readonly string[];
+}
 
 /** The requirements of the problem, which the solution must meet even without a claim. */
-export function checkTargets(protocol: string, context: ReviewContext): { checks: Check[]; unread: ClaimedText[] } {
+export function checkTargets(protocol: string, context: ReviewContext): TargetChecks {
   const { max_write_latency_ms: limitMs, rpo_ms: rpoMs } = context.problem;
   const findings = [
     ...(limitMs === undefined
@@ -34,9 +50,12 @@ export function checkTargets(protocol: string, context: ReviewContext): { checks
       : [{ path: 'problem.rpo_ms', claim: `an RPO of ${rpoMs} ms`, ...reviewRpo(rpoMs, protocol, context) }]),
   ];
   return {
-    checks: findings.flatMap(({ path, claim, verdict, ...refutation }) =>
-      verdict === 'unknown' ? [] : [{ path, claim, refutation: verdict === 'holds' ? undefined : refutation }],
+    checks: findings.flatMap(({ path, claim, verdict, computed, evidence }) =>
+      verdict === 'unknown'
+        ? []
+        : [{ path, claim, refutation: verdict === 'holds' ? undefined : { computed, evidence } }],
     ),
+    conditions: findings.map(({ condition }) => condition),
     unread: findings.flatMap(({ path, verdict, computed }) =>
       verdict === 'unknown' ? [{ path, text: computed }] : [],
     ),
@@ -56,6 +75,7 @@ export function reviewLatency(limitMs: number, protocol: string, context: Review
   return {
     verdict,
     computed: `${spellText(describeLatency(latency))}${isLeaderOpen && latency.leader === 'elected' ? hint : ''}`,
+    condition: spellText(describeLatencyScope(context.problem, latency, 'problem.client_sites')),
     evidence: `network time only, ${oneWayMs === undefined ? `by the round trips of ${dataset ?? 'the sites'}` : `with latency_ms ${oneWayMs} one way`}`,
   };
 }
@@ -65,11 +85,10 @@ function reviewRpo(rpoMs: number, protocol: string, context: ReviewContext): Fin
   return {
     verdict: rpoVerdict(durability, rpoMs),
     computed: spellText(describeDurability(durability, context.problem)),
+    condition: durability.condition ?? '',
     evidence: 'the replicas that have a write when it is acknowledged',
   };
 }
-
-
 
 /** Without `configuration.leader_site`, the leader may be at any site. */
 function figuresOf(protocol: string, context: ReviewContext): Figures {

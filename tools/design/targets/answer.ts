@@ -1,14 +1,14 @@
 /** Adds the write latency, the RPO and the site of the leader to a solution and its answer. */
 import { type Answer, minor, present } from '../../../src/kernel/answer.ts';
 import { defined } from '../../../src/kernel/defined.ts';
-import { withRelease } from '../../../src/kernel/fact.ts';
+import { type Fact, withRelease } from '../../../src/kernel/fact.ts';
 import { capitalize, formatList } from '../../../src/kernel/format.ts';
 import { arg, joinText, sentenceText, type Text, text } from '../../../src/kernel/text.ts';
 import type { Shortfall, VerdictStatus } from '../../../src/kernel/verdict.ts';
 import type { DistributedSolution } from '../../../src/runtime/schemas/solution.ts';
 import type { Problem } from '../problem.ts';
 import type { Comparison, Figures, Option } from './choice.ts';
-import { describeLatency } from './latency.ts';
+import { describeLatency, describeLatencyScope } from './latency.ts';
 import { describeDurability, latencyVerdict, rpoVerdict, statedFailure } from './targets.ts';
 
 type Fields = Pick<DistributedSolution, 'configuration' | 'claims' | 'premises' | 'write_path' | 'nearest_designs'>;
@@ -31,6 +31,7 @@ export function withTargets<Solution extends Fields>(
 ): Outcome<Solution> {
   if (comparison === undefined) return outcome;
   const { solution, answer } = outcome;
+  const { problem, chosen } = comparison;
   const shortfall = worst([outcome.shortfall, missedTargets(comparison)]);
   const results = describeResults(comparison);
   const decisive = shortfall === outcome.shortfall ? undefined : results.find(({ verdict }) => verdict === shortfall);
@@ -40,10 +41,11 @@ export function withTargets<Solution extends Fields>(
   ];
   const conditions = [
     ...describeLeader(comparison),
-    comparison.chosen.condition,
-    ...describeScope(comparison, solution),
+    chosen.condition,
+    describeLatencyScope(problem, chosen.latency, 'client_sites'),
+    chosen.durability.condition,
   ];
-  const { dataset } = comparison.chosen.latency;
+  const { dataset } = chosen.latency;
   return {
     solution: { ...solution, ...fieldsOf(solution, comparison) },
     shortfall,
@@ -135,41 +137,30 @@ function describeLeader({ problem: { product }, chosen, leaderControl }: Compari
       `A leader in ${leaderSite} needs at most ${bestMs} ms, but quorate knows no way to keep the leader of ${product?.title} there.`,
     ];
   const elsewhere = worstMs < Infinity ? `With the leader at another site, a write can take ${worstMs} ms.` : '';
-  if (product === undefined || product.hasFixedLeader)
+  if (product === undefined || leaderControl === undefined)
     return [elsewhere, `Move the leader back to ${leaderSite} after each failover.`];
-  const remedy = leaderControl?.isPinned
+  const { isPinned, fact } = leaderControl;
+  const remedy = isPinned
     ? `Pin the leader to ${leaderSite}.`
     : `quorate knows no setting of ${product.title} that pins the leader, so move it back to ${leaderSite} after each failover.`;
-  return [elsewhere, `${remedy} ${leaderControl?.fact.text}`];
+  return [elsewhere, `${remedy} ${fact.text} See ${fact.url} for details.`];
 }
 
-function describeScope({ problem, chosen }: Comparison, { configuration }: Fields): Text[] {
-  const { client_sites: clients = [], sites = {}, product } = problem;
-  const { gap, minMs, leader } = chosen.latency;
-  const assumed = text` and clients at ${leader === 'none' ? 'every site' : 'the leader’s site'} (set ${arg('client_sites')})`;
-  const hasSites = Object.keys(sites).length > 0;
-  const place = clients.length > 0 ? ` and clients in ${formatList(clients)}` : hasSites ? assumed : '';
-  const ends = hasSites && problem.network_assumptions?.latency_ms === undefined ? 'sites' : 'nodes';
-  const isSpread =
-    product === undefined && statedFailure(problem).includesSite && configuration?.replicas !== undefined;
-  return [
-    gap !== undefined && minMs === 0 ? '' : text`The latency counts only round trips between ${ends}, with all nodes up${place}.`,
-    isSpread
-      ? 'The replicas of each key must be spread evenly over the sites, and no other node may acknowledge it.'
-      : '',
-  ];
+/** Undefined if the site of the leader does not matter. */
+function leaderFact({ chosen: { latency }, leaderControl }: Comparison): Fact | undefined {
+  return latency.leaderSite === undefined || latency.worstMs === latency.bestMs ? undefined : leaderControl?.fact;
 }
 
 function fieldsOf({ configuration, claims, premises }: Fields, comparison: Comparison): Fields {
-  const { problem, chosen, leaderControl } = comparison;
+  const { problem, chosen } = comparison;
   const { leaderSite, maxMs } = chosen.latency;
   const { latency, rpo } = verdictsOf(comparison);
-  const fact = leaderSite === undefined ? undefined : leaderControl?.fact;
+  const fact = leaderFact(comparison);
   return {
     claims: maxMs < Infinity ? [...claims, { kind: 'commits_within', latency_ms: maxMs }] : claims,
     write_path: {
       ...figuresOf(chosen, problem),
-      ...defined({ latency_verdict: latency, rpo_verdict: rpo, leader_source: fact?.url }),
+      ...defined({ latency_verdict: latency, rpo_verdict: rpo }),
     },
     ...defined({
       configuration: configuration && { ...configuration, ...defined({ leader_site: leaderSite }) },

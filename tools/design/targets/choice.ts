@@ -90,6 +90,7 @@ function compareLoss({ durability: a, copies }: Option, { durability: b, copies:
   return (
     STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status) ||
     Number(b.isSiteSafe) - Number(a.isSiteSafe) ||
-    b.nodeFailures - a.nodeFailures || otherCopies - copies
+    b.nodeFailures - a.nodeFailures ||
+    otherCopies - copies
   );
 }

@@ -3,6 +3,7 @@ import { protocolCards } from '../../../src/catalog/knowledge/protocol-cards.ts'
 import type { Problem } from '../problem.ts';
 import { BYZANTINE_TOLERANT, ONE_ROUND_TRIP, TWO_PHASE, UNISOLATED } from '../review/protocol-names.ts';
 import { replicasPerSite } from '../solution/answer.ts';
+import { nodesOf } from '../solution/requirements.ts';
 import type { Figures } from './choice.ts';
 import { latencyOf, type WritePath } from './latency.ts';
 import { type Durability, statedFailure } from './targets.ts';
@@ -18,6 +19,8 @@ export interface Replication {
   readonly leaderSite?: string | undefined;
 }
 
+const EVEN_SPREAD =
+  'The replicas of each key must be spread evenly over the sites, and no other node may acknowledge its writes.';
 const SAGA_GAP = 'the steps of a saga run in services that are not modeled';
 
 export function genericFigures(problem: Problem, replication: Replication): Figures {
@@ -30,11 +33,11 @@ export function genericFigures(problem: Problem, replication: Replication): Figu
 function pathOf({ protocol, replicas, copies, leader }: Replication): WritePath {
   const path = { replicas, count: copies - 1, areNearest: true, isSpread: true, leader };
   if (UNISOLATED.test(protocol)) return { ...path, gap: SAGA_GAP };
-  if (leader === 'none' || (ONE_ROUND_TRIP.test(protocol) && !BYZANTINE_TOLERANT.test(protocol)))
-    return { ...path, isTwoPhase: TWO_PHASE.test(protocol) };
   const [roundTrips] = protocolCards().flatMap(({ name, performance }) =>
     protocol.includes(name) && 'roundTripsPerCommit' in performance ? [Number(performance.roundTripsPerCommit)] : [],
   );
+  const isDirect = ONE_ROUND_TRIP.test(protocol) && !BYZANTINE_TOLERANT.test(protocol) && (roundTrips ?? 1) === 1;
+  if (leader === 'none' || isDirect) return { ...path, isTwoPhase: TWO_PHASE.test(protocol) };
   return roundTrips === undefined
     ? { ...path, gap: 'the number of round trips of this protocol is unknown' }
     : { ...path, leader: 'elected', allToAllRoundTrips: roundTrips };
@@ -48,8 +51,9 @@ function durabilityOf(problem: Problem, { protocol, replicas, copies, leaderSite
   const isSiteSafe = includesSite && copies > Math.min(perSite, sites[leaderSite ?? ''] ?? perSite);
   const isKept = copies > nodes && isSiteSafe === includesSite;
   const losesEveryCopy = replicas <= Math.max(nodes, perSite);
-  const shown = { nodeFailures: Math.min(nodes, copies - 1), isSiteSafe, losesEveryCopy };
-  if (!isKept) return { ...shown, status: 'violated' };
+  const condition = isSiteSafe && replicas < (nodesOf(problem) ?? 0) ? EVEN_SPREAD : undefined;
+  const shown = { nodeFailures: Math.min(nodes, copies - 1), isSiteSafe, losesEveryCopy, condition };
+  if (!isKept) return { ...shown, status: 'violated', lossyFailures: copies > nodes ? undefined : copies };
   return UNISOLATED.test(protocol)
     ? { status: 'unknown', nodeFailures: 0, isSiteSafe: false, losesEveryCopy, gap: SAGA_GAP }
     : { ...shown, status: 'holds' };

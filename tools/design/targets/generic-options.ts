@@ -57,7 +57,9 @@ function otherModes(problem: Problem, { faultModel, type }: Requirements, { grou
   const { nodes, replicas } = group;
   if (faultModel === 'byzantine' || type === 'transaction' || replicas === 1) return [];
   const optionOf = (name: string, mode: Omit<Replication, 'protocol' | 'replicas'>, drawback: string): Option => ({
-    name, copies: mode.copies, drawback,
+    name,
+    copies: mode.copies,
+    drawback,
     ...genericFigures({ ...problem, nodes }, { protocol: name, replicas, ...mode }),
   });
   // The copies that a site loss takes depend on the site of the leader, so each site is an option of its own.

@@ -1,4 +1,5 @@
 /** The network time of a write for the farthest client, and the site of the leader that makes it shortest. */
+import { listNames } from '../../../src/deployment/wording.ts';
 import type { SiteRegions } from '../../../src/engines/simulator/latency/site-regions.ts';
 import { formatList } from '../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
@@ -164,7 +165,7 @@ function describeUnknownDistance({ network_assumptions: given }: Problem, networ
   const unknown = [...new Set([...sites, ...clients])].filter(({ region }) => region === undefined);
   if (clients.some(({ nodes }) => nodes === 0) && (regions === undefined || given?.latency_ms !== undefined))
     return 'the distance of the clients is unknown (name the sites after regions of the same cloud)';
-  const names = formatList(unknown.map(({ name }) => name));
+  const names = listNames(unknown.map(({ name }) => name));
   const subject = regions === undefined || unknown.length === 0 ? 'between the nodes' : `to ${names}`;
   return text`the distance ${subject} is unknown (set the one-way latency_ms in ${arg('network_assumptions')})`;
 }
@@ -193,4 +194,15 @@ export function describeLatency({ minMs, maxMs, leaderSite, leader, gap }: Laten
   if (minMs === maxMs) return `a write takes ${maxMs} ms${place}`;
   const cause = leader === 'elected' ? 'the site of the leader' : 'the distance of the replicas that acknowledge it';
   return `a write takes ${formatWait({ minMs: minMs || undefined, maxMs })}${place}, depending on ${cause}`;
+}
+
+/** A sentence about what a figure covers; empty without a figure. `clientsPath` is the argument that names the clients. */
+export function describeLatencyScope(problem: Problem, { gap, minMs, leader }: Latency, clientsPath: string): Text {
+  if (gap !== undefined && minMs === 0) return '';
+  const { client_sites: clients = [], sites = {}, network_assumptions: network } = problem;
+  const hasSites = Object.keys(sites).length > 0;
+  const assumed = text` and clients at ${leader === 'none' ? 'every site' : 'the leader’s site'} (set ${arg(clientsPath)})`;
+  const place = clients.length > 0 ? ` and clients in ${formatList(clients)}` : hasSites ? assumed : '';
+  const ends = hasSites && network?.latency_ms === undefined ? 'sites' : 'nodes';
+  return text`The latency counts only round trips between ${ends}, with all nodes up${place}.`;
 }

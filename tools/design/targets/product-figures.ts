@@ -47,6 +47,7 @@ export function productDurability(problem: SizedProblem): Durability {
   return {
     status,
     nodeFailures,
+    lossyFailures: afterNodes === 'violated' ? nodes : undefined,
     isSiteSafe: includesSite && afterSite === 'holds',
     losesEveryCopy: replicaSetOf(problem).replicas <= nodes,
     ...(status === 'unknown' && {

@@ -32,16 +32,20 @@ export function productChoice(problem: ProductProblem): Choice<ProductDesign> {
   const { leaderControl } = productById(problem.product.id);
   // The claims and the calls that check the design follow from its goals.
   const goals = withWrites(design.met);
-  const isLossless = problem.rpo_ms !== undefined && verdictOn(design.deployment, goals, failuresOf(problem)) === 'holds';
+  const isLossless =
+    problem.rpo_ms !== undefined && verdictOn(design.deployment, goals, failuresOf(problem)) === 'holds';
   return {
     design: isLossless ? { ...design, met: goals } : design,
     comparison: { ...comparison, problem: design.deployment, leaderControl },
   };
 }
 
+/** False also if the product rejects the deployment. */
 export function meetsTargets(problem: ProductProblem): boolean {
-  const comparison = hasTargets(problem) ? productChoice(problem).comparison : undefined;
-  return comparison === undefined || missedTargets(comparison) === undefined;
+  if (!hasTargets(problem)) return true;
+  const choice = attempt(() => productChoice(problem));
+  const { design, comparison } = choice.ok ? choice.value : {};
+  return design?.unmet.length === 0 && comparison !== undefined && missedTargets(comparison) === undefined;
 }
 
 /** The variants with the fewest changes come first. Each claims the goals of the usual design. */
@@ -54,8 +58,7 @@ function variantsOf(problem: ProductProblem, usual: ProductDesign): ProductDesig
     changed(problem, usual, statedSettings(deployment.product, ['given'])),
   );
   const seeds = [usual, ...lossless, ...unmoved];
-  const modes = problem.max_write_latency_ms === undefined ? [] : seeds;
-  const all = [...seeds, ...modes.flatMap((seed) => modesOf(seed).map((mode) => changed(problem, seed, mode)))];
+  const all = [...seeds, ...seeds.flatMap((seed) => modesOf(seed).map((mode) => changed(problem, seed, mode)))];
   const keyOf = ({ deployment: { product, sites, nodes } }: ProductDesign): string =>
     JSON.stringify([product.values, sites, nodes]);
   return [...Map.groupBy(all, keyOf).values()].flatMap((same) => same.slice(0, 1)).slice(1);
@@ -111,7 +114,7 @@ function candidateOf({ product }: ProductProblem, design: ProductDesign): Candid
     design: { ...design, deployment },
     name: Object.keys(design.changed).length === 0 ? product.title : `${product.title} with ${changes}`,
     copies: (acknowledgmentsOf(deployment)?.count ?? -1) + 1,
- settings: nativeSettingsOf(deployment),
+    settings: nativeSettingsOf(deployment),
     sites: deployment.sites,
     latency,
     durability: productDurability(deployment),

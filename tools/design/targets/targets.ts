@@ -20,9 +20,13 @@ export interface StatedFailure {
   readonly includesSite: boolean;
 }
 
-/** Without any failure, an RPO would hold vacuously. */
-export function statedFailure({ failure_tolerance: failures = 1, sites = {} }: Problem): StatedFailure {
-  return { nodes: Math.max(1, failures), includesSite: Object.keys(sites).length > 1 };
+/** Covers the outage in `down` too. Without any failure, an RPO would hold vacuously. */
+export function statedFailure({ failure_tolerance: failures = 1, sites = {}, down = [] }: Problem): StatedFailure {
+  const counts = new Map(Object.entries(sites));
+  const lost = [...new Set(down)].map((name) => counts.get(name) ?? 1);
+  const includesSite = counts.size > 1;
+  const outage = includesSite && lost.length === 1 ? 1 : lost.reduce((sum, each) => sum + each, 0);
+  return { nodes: Math.max(1, failures, outage), includesSite };
 }
 
 /** E.g. "2 node failures or the loss of a site". */
@@ -37,10 +41,14 @@ export interface Durability {
   /** The node failures that lose nothing, up to the stated number. */
   readonly nodeFailures: number;
   readonly isSiteSafe: boolean;
+  /** If the status is violated, a number of node failures that loses a write. Undefined if only a site does. */
+  readonly lossyFailures?: number | undefined;
   /** True if the failure can take every replica, so that no lag bounds the loss. */
   readonly losesEveryCopy: boolean;
   /** A clause that says why the status is unknown. */
   readonly gap?: Text;
+  /** A sentence that the status depends on. */
+  readonly condition?: string | undefined;
 }
 
 export function unknownDurability(gap: Text): Durability {
@@ -54,11 +62,11 @@ export function rpoVerdict({ status, losesEveryCopy }: Durability, rpoMs: number
 
 /** A clause that gives the reason for `rpoVerdict`. */
 export function describeDurability(durability: Durability, problem: Problem): Text {
-  const { status, nodeFailures, losesEveryCopy, gap } = durability;
+  const { status, lossyFailures, losesEveryCopy, gap } = durability;
   const stated = statedFailure(problem);
   if (status === 'holds') return `no acknowledged write is lost after ${formatFailure(stated)}`;
   if (gap !== undefined) return gap;
-  const failure = nodeFailures < stated.nodes ? plural(nodeFailures + 1, 'node failure') : 'the loss of a site';
+  const failure = `the failure of ${lossyFailures === undefined ? 'a site' : plural(lossyFailures, 'node')}`;
   return losesEveryCopy
     ? `${formatFailure(stated)} can lose every copy of the data`
     : `${failure} can lose the writes within the replication lag, which has no proven bound`;
