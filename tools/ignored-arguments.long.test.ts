@@ -115,6 +115,11 @@ const IGNORED: Readonly<Record<string, readonly Case[]>> = {
     ],
     [review, { problem: { ...problem, settings: { w: 1 } } }, 'problem.settings had no effect'],
     [review, { problem: { ...problem, down: ['n1'] } }, 'problem.down had no effect'],
+    [
+      { ...review, problem: { ...problem, sites: { a: 3 } } },
+      { problem: { ...problem, sites: { a: 3 }, client_sites: ['a'] } },
+      'problem.client_sites had no effect',
+    ],
   ],
   solve_problem: [
     [{ problem_type: 'consensus', nodes: 1 }, { settings: { w: 1 } }, 'settings had no effect: no system'],

@@ -63,12 +63,14 @@ async function solved(problem: object): Promise<DistributedSolution> {
   return toolCaller<DistributedSolution>('solve_problem').resultOf({ ...problem, response_format: 'brief' });
 }
 
+const anyMode: (mode: Mode) => boolean = () => true;
+
 /** Each product has the modes that it can keep writes in, and those that it can run. */
 test.each([
-  ['a generic design', {}, 1, (_: Mode): boolean => true, (_: Mode): boolean => true],
+  ['a generic design', {}, 1, anyMode, anyMode],
   ['etcd', { system: 'etcd' }, 2, ({ copies }: Mode) => copies === 3, ({ copies }: Mode) => copies === 3],
   // MongoDB rolls back a write that no majority has.
-  ['MongoDB', { system: 'mongodb' }, 3, ({ copies }: Mode) => copies >= 3, (_: Mode): boolean => true],
+  ['MongoDB', { system: 'mongodb' }, 3, ({ copies }: Mode) => copies >= 3, anyMode],
 ] as const)('the leader and the nearest designs are optimal for %s', async (_, product, seed, canKeep, canRun) => {
   const seen = { met: 0, conflicts: 0 };
   for (const each of await fc.sample(cases, { seed, numRuns: 30 })) {
