@@ -18,6 +18,7 @@ import { writeOutageSchema } from './outage.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
 import { deploymentField } from './system.ts';
 import { unlisted } from './unlisted.ts';
+import { nearestDesignSchema, settingsSchema, writePathSchema } from './write-path.ts';
 
 const failureScenario = z.object({
   scenario: z.string().describe('The failure, e.g. "2 of 5 nodes down".'),
@@ -45,43 +46,6 @@ const milliseconds = z.int().min(1);
 const rangeMs = z.object({
   min: z.int().min(0).describe('Lower bound, milliseconds.'),
   max: z.int().min(0).describe('Upper bound, milliseconds.'),
-});
-
-const settingsSchema = z.record(z.string(), z.union([z.string().max(100_000), z.number(), z.boolean()]));
-
-const writeFigures = {
-  latency_ms: rangeMs
-    .partial({ max: true })
-    .optional()
-    .describe('Network time of a write for the farthest client, with all nodes up. It has no max if none is known.'),
-  lossless_node_failures: z
-    .int()
-    .min(0)
-    .describe('Node failures that are shown to lose no acknowledged write, up to the required number.'),
-  lossless_site_loss: z
-    .boolean()
-    .optional()
-    .describe('True if the loss of any site is shown to lose no acknowledged write. Absent without several sites.'),
-};
-
-const writePathSchema = z.object({
-  ...writeFigures,
-  latency_verdict: verdictSchema.optional().describe('Whether the design meets max_write_latency_ms.'),
-  rpo_verdict: verdictSchema.optional().describe('Whether the design meets rpo_ms.'),
-});
-
-const nearestDesignSchema = z.object({
-  keeps: z
-    .enum(['rpo', 'latency', 'both'])
-    .describe(
-      'rpo: the fastest design that keeps the RPO. latency: the one with the least loss that keeps the latency.',
-    ),
-  design: z.string().describe('The protocol or the product, and how it acknowledges a write.'),
-  settings: settingsSchema.optional().describe('Settings of the named product.'),
-  sites: z.record(z.string(), z.int().min(1)).optional().describe('Nodes of the named product at each site.'),
-  leader_site: z.string().optional().describe('The site of the leader.'),
-  ...writeFigures,
-  drawback: z.string().optional().describe('What else this design gives up or needs.'),
 });
 
 const configurationSchema = z.object({

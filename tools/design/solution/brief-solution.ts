@@ -9,7 +9,8 @@ export function briefSolution(solution: BriefSource<SolutionResult>): BriefField
   const required = { protocol, correctness_proof, failure_scenarios: scenarios, performance_characteristics };
   if (solution.configuration === undefined) return { ...required, references: [] };
   const { retry: _retry, ...sizes } = solution.configuration;
-  const limits = limitsOf(sizes);
+  // The figures of the write path take the room of the second scenario.
+  const limits = limitsOf(sizes).slice(0, solution.write_path === undefined ? undefined : 1);
   // Only a product has premises. Its retries and its few scenarios are all kept.
   const isProduct = solution.premises !== undefined;
   const configuration = isProduct ? solution.configuration : sizes;

@@ -52,11 +52,8 @@ export function withTargets<Solution extends Fields>(
     answer: {
       ...answer,
       outcome: decisive === undefined ? answer.outcome : joinText([decisive.sentence, ...sentences]),
-      // The sentences about the targets would push the facts of the design out of the summary.
-      facts: [],
       conditions: [
         ...(decisive === undefined ? [] : [answer.outcome]),
-        ...present(answer.facts),
         ...present(answer.conditions),
         ...(decisive === undefined ? sentences : []),
         ...conditions,
@@ -136,14 +133,14 @@ function describeLeader({ problem: { product }, chosen, leaderControl }: Compari
     return [
       `A leader in ${leaderSite} needs at most ${bestMs} ms, but quorate knows no way to keep the leader of ${product?.title} there.`,
     ];
-  const elsewhere = worstMs < Infinity ? `With the leader at another site, a write can take ${worstMs} ms.` : '';
-  if (product === undefined || leaderControl === undefined)
-    return [elsewhere, `Move the leader back to ${leaderSite} after each failover.`];
+  const risk = worstMs < Infinity ? `, or a write can take ${worstMs} ms` : '';
+  const move = `Move the leader back to ${leaderSite} after each failover${risk}.`;
+  if (product === undefined || leaderControl === undefined) return [move];
   const { isPinned, fact } = leaderControl;
   const remedy = isPinned
-    ? `Pin the leader to ${leaderSite}.`
-    : `quorate knows no setting of ${product.title} that pins the leader, so move it back to ${leaderSite} after each failover.`;
-  return [elsewhere, `${remedy} ${fact.text} See ${fact.url} for details.`];
+    ? `Pin the leader to ${leaderSite}${risk}.`
+    : `quorate knows no setting of ${product.title} that pins the leader. ${move}`;
+  return [`${remedy} ${fact.text} See ${fact.url} for details.`];
 }
 
 /** Undefined if the site of the leader does not matter. */

@@ -1,7 +1,6 @@
 /** The network time of a write for the farthest client, and the site of the leader that makes it shortest. */
 import { listNames } from '../../../src/deployment/wording.ts';
 import type { SiteRegions } from '../../../src/engines/simulator/latency/site-regions.ts';
-import { formatList } from '../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
 import type { Problem } from '../problem.ts';
 import { type Bounds, distancesOf, exactly, roundTrip, type Site, UNBOUNDED } from '../solution/distances.ts';
@@ -202,7 +201,7 @@ export function describeLatencyScope(problem: Problem, { gap, minMs, leader }: L
   const { client_sites: clients = [], sites = {}, network_assumptions: network } = problem;
   const hasSites = Object.keys(sites).length > 0;
   const assumed = text` and clients at ${leader === 'none' ? 'every site' : 'the leader’s site'} (set ${arg(clientsPath)})`;
-  const place = clients.length > 0 ? ` and clients in ${formatList(clients)}` : hasSites ? assumed : '';
+  const place = hasSites && clients.length === 0 ? assumed : '';
   const ends = hasSites && network?.latency_ms === undefined ? 'sites' : 'nodes';
   return text`The latency counts only round trips between ${ends}, with all nodes up${place}.`;
 }

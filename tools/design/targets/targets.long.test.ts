@@ -183,7 +183,8 @@ test('the command line takes durations and a list of clients', async () => {
   const placement = Object.entries(sites).map(([site, nodes]) => `sites.${site}=${nodes}`);
   const targets = ['--max-write-latency-ms', '20ms', '--rpo-ms', '5s', '--client-sites', 'us-east-1,us-west-2'];
   const { out } = await runQuorate(['solve', 'replication', ...placement, ...targets, '--json']);
-  const { verdict, summary } = JSON.parse(out);
-  expect(verdict).toBe('violated');
-  expect(summary).toMatch(/latency of 20 ms.*RPO of 5000 ms.*clients in us-east-1 and us-west-2/);
+  const { verdict, summary, write_path: path } = JSON.parse(out);
+  // A leader in us-east-2 is 49 ms from the western clients, and 11 ms from its quorum.
+  expect([verdict, path.latency_ms.max]).toEqual(['violated', 59]);
+  expect(summary).toMatch(/latency of 20 ms.*RPO of 5000 ms/);
 });
