@@ -18,6 +18,7 @@ import { writeOutageSchema } from './outage.ts';
 import { startingSpecificationSchema } from './starting-specification.ts';
 import { deploymentField } from './system.ts';
 import { unlisted } from './unlisted.ts';
+import { nearestDesignSchema, settingsSchema, writePathSchema } from './write-path.ts';
 
 const failureScenario = z.object({
   scenario: z.string().describe('The failure, e.g. "2 of 5 nodes down".'),
@@ -59,8 +60,8 @@ const configurationSchema = z.object({
   gossip_interval_ms: milliseconds.optional().describe('Time between two gossip exchanges of a replica, milliseconds.'),
   partitions: z.int().min(1).optional().describe('Number of partitions of the data.'),
   sites: z.record(z.string(), z.int().min(1)).optional().describe('Nodes of the named product at each site.'),
-  settings: z
-    .record(z.string(), z.union([z.string().max(100_000), z.number(), z.boolean()]))
+  leader_site: z.string().optional().describe('The site of the leader that gives the clients the lowest latency.'),
+  settings: settingsSchema
     .optional()
     .describe('Settings of the named product: yours, with the changes that the design needs.'),
   write_latency_ms: rangeMs.optional().describe('Time that the leader of the named product waits for its replicas.'),
@@ -97,6 +98,13 @@ export const solutionSchema = z.object({
     .describe('Effect of each failure, and how the system recovers.'),
   configuration: configurationSchema.optional().describe('Settings; absent if the named product is not modeled.'),
   write_outage: writeOutageSchema.optional(),
+  write_path: writePathSchema
+    .optional()
+    .describe('Latency and loss of writes, if the problem has max_write_latency_ms, rpo_ms or client_sites.'),
+  nearest_designs: z
+    .array(nearestDesignSchema)
+    .optional()
+    .describe('The nearest design on each side, if this one is not shown to meet both the latency and the RPO.'),
   deployment: deploymentField,
   claims: z.array(claimSchema).describe('Claims of the design, in the form that review_solution checks.'),
   alternatives: z
@@ -217,6 +225,8 @@ export const proposedSolutionSchema = z.strictObject({
   next_calls: passthroughField(unreadCalls, 'Suggested calls; not reviewed.'),
   reproduce: passthroughField(z.string().max(100_000), 'Command; not reviewed.'),
   write_outage: passthroughField(writeOutageSchema, 'Outage; compared with the design of solve_problem.'),
+  write_path: passthroughField(writePathSchema, 'Write path; compared with the design of solve_problem.'),
+  nearest_designs: passthroughField(z.array(nearestDesignSchema).max(2), 'Compared with those of solve_problem.'),
   deployment: passthroughField(deploymentField.unwrap(), 'Deployment; not reviewed.'),
   handoff: passthroughField(handoffSchema, 'Handoff; not reviewed.'),
   cluster_svg: unlisted(clusterPictureFields.cluster_svg),
