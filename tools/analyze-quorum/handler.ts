@@ -102,7 +102,8 @@ function analyzeModel(
     durability: request.durability === undefined ? undefined : describeDurability(request.durability),
     search: searched?.search,
     now,
-    order: orderOfChange(request, budget),
+    order:
+      request.product === undefined && model.membership?.one_step_is_safe ? undefined : orderOfChange(request, budget),
     keepsWrites: request.no_write_loss ? keepsWrites(request, model, structure) : undefined,
     decidingSettings,
     defaults: decidingDefaults(model, request, decidingSettings),

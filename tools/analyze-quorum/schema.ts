@@ -132,9 +132,11 @@ export const quorumRequestSchema = z.strictObject({
     .min(1)
     .max(64)
     .optional()
-    .describe('[rows, columns] of a grid, [phase 1, phase 2] of flexible_paxos.'),
+    .describe('Grid rows and columns, or flexible_paxos phases.'),
   membership_change: listedAs('object', membershipChange).optional().describe('E.g. {from: [a, b], to: [b, c]}.'),
-  plan: planField.describe('As in audit_cluster.'),
+  plan: terse(
+    planField.describe('Steps to check for a consensus group, as in audit_cluster, e.g. ["add d","wait","promote d"].'),
+  ),
   read_fraction: terse(probability.optional().describe('Default 0.5.')),
   workload: terse(
     z.array(workloadSchema).min(1).max(64).optional().describe('Several read fractions, e.g. [{"read_fraction":0.9}].'),

@@ -4,7 +4,7 @@ import { describeAbsent, describeVolatile, unusedSettings, withAdjacentRemedy } 
 import { DOMAIN_KINDS, type DomainKind, isOutage } from '../../src/engines/audit/impact.ts';
 import { type Answer, present } from '../../src/kernel/answer.ts';
 import { capitalize, formatList, plural, toSentence } from '../../src/kernel/format.ts';
-import { call, joinText, type Text, text } from '../../src/kernel/text.ts';
+import { arg, call, joinText, type Text, text } from '../../src/kernel/text.ts';
 import { confirmationSteps, GAPS_QUOTED_MAX, gapsOf, harmlessInput, scopeOf, unprovenLists } from './account.ts';
 import type { Audit } from './audit.ts';
 import { type Check, describeDecisiveSettings } from './checks.ts';
@@ -56,6 +56,7 @@ export function answerOf(
     failed !== undefined && audit.unseenQuorums.length > 0 ? [[], audit.caveats] : [audit.caveats, []];
   const isHolding = failed === undefined && !isUnknown;
   const isAsked = { hosts: request.survive?.includes('host') === true || request.drain === 'host' };
+  const ofPlan = planned && joinText([planned.outcome, planned.remedy]);
   const absent = describeAbsent(audit.absentSettings);
   const premises = audit.premisesOfChecks;
   return withAdjacentRemedy({
@@ -75,7 +76,7 @@ export function answerOf(
       ...premises.filter(({ decides }) => isAsked[decides]).map(({ sentence }) => sentence),
     ],
     facts: [
-      leads ? undefined : planned && joinText([planned.outcome, planned.remedy]),
+      leads || !(asked !== undefined || isAsked.hosts) ? undefined : ofPlan,
       ...present(asked && planned?.facts),
       ...(isHolding || leads ? [] : warnings),
       states === 'available_now' || !isUnknown ? undefined : `${subject}: ${state}.`,
@@ -83,25 +84,30 @@ export function answerOf(
         name === states || (leads && !checks.some((each) => each.name === name)) ? undefined : toSentence(clause),
       ),
       states === 'available_now' ? undefined : `${subject}: ${state}.`,
-      asked === undefined ? plan : undefined,
+      ...(asked === undefined ? [isAsked.hosts ? undefined : ofPlan, plan] : []),
     ],
     ignored: [...unusedSettings(audit.unusedSettings), ...harmlessInput(audit)],
     details: [
-      ...(asked === undefined ? [...present(planned?.conditions), ...present(planned?.facts)] : []),
-      ...present(planned?.details),
+      ...present(asked === undefined ? planned?.conditions : planned?.details),
       ...otherCaveats,
       ...audit.assumptions,
       ...present(absent.details),
       ...premises.map(({ sentence }) => sentence),
     ],
     nextSteps: [
-      ...present(planned?.nextSteps),
-      (audit.restart?.batches.length ?? 0) > 1 && planned === undefined
-        ? 'Before each restart batch, wait until all replicas are in sync, and audit again.'
-        : undefined,
+      ...(asked === undefined ? restartSteps(audit, planned) : present(planned?.nextSteps)),
       ...confirmationSteps(audit),
     ],
   });
+}
+
+function restartSteps({ restart }: Audit, drain: Answer | undefined): Text[] {
+  return present([
+    (restart?.batches.length ?? 0) > 1
+      ? 'Before each restart batch, wait until all replicas are in sync, and audit again.'
+      : '',
+    drain && text`For the steps of the drain, add ${arg('drain', 'host')}.`,
+  ]);
 }
 
 function openWithPlan({ outcome, remedy }: Answer, asked: Check, audit: Audit, checks: readonly Check[]): Opening {

@@ -17,6 +17,7 @@ type Fields = Omit<AuditReport, 'summary' | 'assumptions' | 'next_steps'>;
 export function briefAuditReport(report: Fields): BriefResult<Fields> {
   const { checks, at_risk: atRisk, warnings, losses, restart, drain, plan, incomplete } = report;
   const isShortList = (batches: readonly string[][]): boolean => JSON.stringify(batches).length <= DRAIN_CHARACTERS_MAX;
+  const isAsked = (checks.plan ?? checks.drain) !== undefined;
   const rank = ({ outcome }: AuditReport['losses'][number]): number => OUTCOMES.indexOf(outcome);
   // During an outage the rows also count groups that are already stopped, which would contradict the summary.
   const isStopped = report.now.unwritable > 0;
@@ -40,12 +41,11 @@ export function briefAuditReport(report: Fields): BriefResult<Fields> {
     },
     // The field drain already says all of a plan that only drains and waits.
     plan:
-      plan &&
-      (checks.plan !== undefined || plan.steps.some(({ step }) => step.startsWith('move'))
+      plan && isAsked && (drain === undefined || plan.steps.some(({ step }) => step.startsWith('move')))
         ? briefPlan(plan)
-        : undefined),
+        : undefined,
     restart:
-      isStopped || plan !== undefined
+      isStopped || isAsked
         ? undefined
         : restart && { ...restart, batches: isShort ? restart.batches : undefined, blocked: undefined },
     // The summary of a violation can omit the gaps.

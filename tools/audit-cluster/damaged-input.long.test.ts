@@ -6,11 +6,12 @@ import { stepBudget } from '../../src/kernel/budget.ts';
 import type { TextFiles } from '../../src/kernel/call-services.ts';
 import { FailureError } from '../../src/kernel/failure.ts';
 import { summaryOf } from '../../src/kernel/render-answer.ts';
+import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import { handleAuditCluster } from './handler.ts';
-import { auditRequestSchema } from './schema.ts';
+import { type AuditReport, auditRequestSchema } from './schema.ts';
 import { SAMPLES, type Sample } from './testdata/status-samples.ts';
 
-type Report = ReturnType<typeof handleAuditCluster>;
+type Report = WithVerdict<Omit<AuditReport, 'reproduce'>>;
 
 /** Returns undefined if the input is refused. */
 function audit(texts: readonly string[], { request }: Sample): Report | undefined {
@@ -20,7 +21,8 @@ function audit(texts: readonly string[], { request }: Sample): Report | undefine
   } as TextFiles;
   try {
     const input = auditRequestSchema.parse({ paths: Object.keys(texts), ...request });
-    return handleAuditCluster(input, { files, budget: stepBudget(10_000) });
+    // Reports are compared, and no two functions are equal.
+    return Object.assign(handleAuditCluster(input, { files, budget: stepBudget(10_000) }), { draw: undefined });
   } catch (error) {
     if (error instanceof FailureError && error.failure.code.startsWith('input/')) return undefined;
     throw error;

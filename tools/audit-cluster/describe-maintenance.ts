@@ -94,7 +94,7 @@ function describeBatches(
   const order = batches.map((batch) => formatList(batch.map(({ name }) => name))).join(', then ');
   return present([
     `The ${isPartial ? 'other ' : ''}${plural(count, kind)} can be drained in ${size} without stopping writes${isShort ? `: ${order}` : ''}.`,
-    movesLeaders ? 'Move each leader away first, as the steps show.' : '',
+    movesLeaders ? 'Move each leader away before its batch.' : '',
   ]).join(' ');
 }
 

@@ -17,7 +17,7 @@ import {
 } from '../../src/runtime/schemas/common-fields.ts';
 import { planField, planSchema } from '../../src/runtime/schemas/plan.ts';
 import { systemSettingsField } from '../../src/runtime/schemas/system.ts';
-import { listedAs, terse } from '../../src/runtime/schemas/unlisted.ts';
+import { listedAs, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 /** Longer output must be passed by path. */
 const TEXT_CHARACTERS_MAX = 900_000;
@@ -39,12 +39,12 @@ export const auditRequestSchema = z.strictObject({
   down: z
     .preprocess(idsAsNames, z.array(name).max(SYSTEM_NODES_MAX))
     .optional()
-    .describe('Can these nodes, hosts or zones stop together?'),
+    .describe('Nodes, hosts or zones to stop together.'),
   survive: z.array(z.enum(DOMAIN_KINDS)).max(DOMAIN_KINDS.length).optional().describe('Require surviving any one.'),
-  drain: z.enum(['host', 'zone']).optional().describe('Plan the fewest batches.'),
-  plan: planField.describe(
-    'Check steps: "drain a, b", "wait", "add-learner c", "promote c", "move-leader c", "remove d".',
+  drain: terse(
+    z.enum(['host', 'zone']).optional().describe('Plan the drain of every host or zone, in the fewest batches.'),
   ),
+  plan: planField.describe('Steps to check: drain a, wait, add b, promote b, move-leader b, remove c.'),
   failure_tolerance: terse(
     z.int().min(0).max(SYSTEM_NODES_MAX).optional().describe('Require surviving this many node failures, e.g. 2.'),
   ),
@@ -55,7 +55,7 @@ export const auditRequestSchema = z.strictObject({
       .describe('For down, survive, drain and plan: also require that no acknowledged write can be lost.'),
   ),
   fully_replicated: terse(z.boolean().default(false).describe('Require that every replica is up and in sync.')),
-  include: terse(
+  include: unlisted(
     z.array(z.enum(CLUSTER_PICTURES)).max(2).optional().describe('Adds a diagram of the drain or the plan.'),
   ),
   time_limit_ms: timeLimitField,

@@ -6,10 +6,10 @@ import { auditReportSchema, auditRequestSchema } from './schema.ts';
 
 export const auditCluster = defineTool({
   name: 'audit_cluster',
-  title: 'Audit a cluster from its status output',
+  title: 'Audit a running cluster',
   description:
     'Reads status output (kafka-topics --describe, redis cluster nodes, etcdctl, patronictl list, rs.status(), ' +
-    '_cat/shards, nodetool, ceph, consul, rabbitmqctl, kubectl get pods/nodes): what is at risk now, what losing each node, host or zone stops, and a safe order of restarts or node drains.',
+    '_cat/shards, nodetool, ceph, consul, rabbitmqctl, kubectl get pods/nodes): current risks, what losing a node, host or zone stops, and safe restart or drain batches.',
   useWhen: 'such output is at hand',
   notFor: 'a cluster described in words (analyze_quorum)',
   input: auditRequestSchema,

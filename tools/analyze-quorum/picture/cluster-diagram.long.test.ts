@@ -279,7 +279,10 @@ test('the picture includes the conditions that an input rule adds', async () => 
 test.each([
   ['there is no verdict', { system: 'PostgreSQL with pgpool' }],
   ['there is no verdict', { system: 'etcd', node_count: 3, settings: { replicaCount: 5 } }],
-  ['the quorums differ', { membership_change: { from: ['a', 'b', 'c'], to: ['c', 'd', 'e'] } }],
+  [
+    'the change has no order',
+    { system: 'zookeeper', membership_change: { from: ['a', 'b', 'c'], to: ['c', 'd', 'e'] } },
+  ],
   ['requests fail even', { system: 'cassandra', node_count: 1, settings: { replication_factor: 3, write: 'ALL' } }],
   ['the cluster is too large', { system: 'minio', node_count: 1000 }],
 ])('there is no picture, because %s', async (reason, input) => {

@@ -21,7 +21,10 @@ export function auditOverview(brief: ToolResult, report: AuditReport): ToolResul
     unsafe_losses: isAsked ? undefined : nonEmpty(losses.filter(({ outcome }) => outcome !== 'safe')),
     restart_batches: nonEmpty(restart?.batches.map((nodes, index) => ({ batch: index + 1, nodes: nodes.join(', ') }))),
     cannot_be_drained: drain?.blocked,
-    ...planOverview(plan),
+    drain_batches: isAsked
+      ? undefined
+      : nonEmpty(drain?.batches.map((hosts, index) => ({ batch: index + 1, hosts: hosts.join(', ') }))),
+    ...planOverview(isAsked ? plan : undefined),
     before_leader: restart?.before_leader,
     do_not_restart: restart?.blocked,
     assumptions,

@@ -13,8 +13,8 @@ const QUORUM_FIELDS = ['quorum_size', 'read_quorums', 'write_quorums', 'strategy
 
 export function quorumOverview(brief: ToolResult, given: AnyQuorumReport): ToolResult {
   const { summary, verdict, basis, exercised: _, plan: __, ...details } = brief;
-  // The quorums of a membership change are joint ones, which a sequence of single changes does not use.
-  if (given.plan !== undefined)
+  // The quorums of a membership change are joint ones, which a product with single changes does not use.
+  if (given.plan !== undefined && (given.premises !== undefined || given.write_quorums === undefined))
     return { summary, verdict, basis, ...planOverview(given.plan), assumptions: details.assumptions };
   if (given.write_quorums === undefined) return { summary, verdict, basis };
   const report = given as QuorumReport;
