@@ -13,7 +13,7 @@ import { type Check, expectThat } from './check.ts';
 import { GO_COMMAND, javaCommand, pythonCommand, runExternalProject } from './external-project.ts';
 import { compareWithDefaults, goClients, rustClients } from './retry-targets/compiled-clients.ts';
 import { validateGatewayRules } from './retry-targets/gateway-crd.ts';
-import { INTERPRETED_CLIENTS } from './retry-targets/paying-clients.ts';
+import { GRPC_AND_NGINX_PAYERS, NODE_PAYERS, PYTHON_PAYERS } from './retry-targets/paying-clients.ts';
 import { checkPromises, viaHttp } from './retry-targets/promises.ts';
 import { checkEnvoyPromises, tryEnvoy, tryNginx } from './retry-targets/proxies.ts';
 import { checkSpringClients } from './retry-targets/spring-clients.ts';
@@ -109,7 +109,9 @@ export function retryTargetChecks(scratch: string): readonly Check[] {
   const checkCompiled = (clients: readonly ClientUnderTest[]): Promise<string> =>
     checkPromises(clients.map((each) => ({ ...each, call: viaHttp(each.client) })));
   const promises: readonly Check[] = [
-    { name: 'promises: Node.js, Python, gRPC and NGINX', run: () => checkPromises(INTERPRETED_CLIENTS) },
+    { name: 'promises: Node.js', run: () => checkPromises(NODE_PAYERS) },
+    { name: 'promises: Python', run: () => checkPromises(PYTHON_PAYERS) },
+    { name: 'promises: gRPC and NGINX', run: () => checkPromises(GRPC_AND_NGINX_PAYERS) },
     { name: 'promises: Envoy and Istio', run: () => checkEnvoyPromises(scratch) },
     { name: 'promises: Go', run: async () => checkCompiled(await goClients(scratch)) },
     { name: 'promises: Rust', run: () => checkCompiled(rustClients(scratch)) },

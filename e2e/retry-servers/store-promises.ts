@@ -1,4 +1,4 @@
-/** Checks the stated time, late writes and `outage_ms` for a client whose store is behind a faulty proxy. */
+/** Checks the stated time, late writes, `outage_ms` and the delay after a tenth of it for a client whose store is behind a faulty proxy. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RetryReport } from '../../tools/generate-retry-config/schema.ts';
 import { toolCaller } from '../../tools/testdata/tool-caller.ts';
@@ -36,10 +36,13 @@ export async function checkStorePromises({ target, proxy, outageMs, write }: Sto
   const sized = await generate({ outage_ms: outageMs });
   const [late] = await duringOutage(DEADLINE_MS + 2 * DELAY_MS, { late: bounded.configs[0]?.content ?? '' });
   const [through, defaults] = await duringOutage(outageMs, { sized: sized.configs[0]?.content ?? '', unsized: '' });
+  const [short] = await duringOutage(outageMs / 10, { short: sized.configs[0]?.content ?? '' });
+  const statedDelayMs = sized.outage?.recovery_delay_ms ?? 0;
   const describe = (each: Write | undefined): string =>
     `${each?.isCompleted ? 'completed' : 'failed'} in ${Math.round(each?.elapsedMs ?? 0)} ms, ${each?.executions} written`;
-  const text = `down beyond the deadline: ${describe(late)} (stated ${bounded.longest_call_ms} ms); outage of ${outageMs} ms: ${describe(through)} (defaults ${describe(defaults)})`;
+  const text = `down beyond the deadline: ${describe(late)} (stated ${bounded.longest_call_ms} ms); outage of ${outageMs} ms: ${describe(through)} (defaults ${describe(defaults)}); a tenth of it: ${describe(short)} (stated delay ${statedDelayMs} ms)`;
   expectThat(late?.executions === 0 && late.elapsedMs <= (bounded.longest_call_ms ?? 0) + DELAY_MS, text);
   expectThat(through?.isCompleted === true && through.executions === 1, text);
+  expectThat(short?.isCompleted === true && short.elapsedMs - outageMs / 10 <= statedDelayMs, text);
   return text;
 }

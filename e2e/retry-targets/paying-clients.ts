@@ -1,4 +1,6 @@
 /** The clients of `promises.ts` that need no compiler. */
+import { runPython } from '../../src/engines/retry/targets/testdata/run-snippet.ts';
+import type { HttpClient } from '../../tools/generate-retry-config/testdata/beside-defaults.ts';
 import {
   CLIENT_DEFAULTS,
   callGrpcJs,
@@ -7,13 +9,15 @@ import {
   PYTHON_CLIENTS,
   pythonClient,
 } from '../../tools/generate-retry-config/testdata/real-clients.ts';
-import { GRPC_PAYOUT, type PayingClient, viaHttp } from './promises.ts';
+import { GRPC_PAYOUT, type PayingClient, type PayoutCall, viaHttp } from './promises.ts';
 
-const HTTP_CLIENTS = Object.entries({ ...NODE_CLIENTS, ...PYTHON_CLIENTS }).map(([target, client]) => ({
-  target,
-  call: viaHttp(client),
-  defaults: CLIENT_DEFAULTS[target as keyof typeof CLIENT_DEFAULTS],
-}));
+function httpClients(clients: Readonly<Record<string, HttpClient>>): PayingClient[] {
+  return Object.entries(clients).map(([target, client]) => ({
+    target,
+    call: viaHttp(client),
+    defaults: CLIENT_DEFAULTS[target as keyof typeof CLIENT_DEFAULTS],
+  }));
+}
 
 /** The endpoint cannot have a query. Creating a client is slow, so it precedes both requests. */
 const BOTO3: PayingClient = {
@@ -31,17 +35,38 @@ clients = {url: boto3.client("dynamodb", "eu-west-1", config=CONFIG, endpoint_ur
   }),
 };
 
-export const INTERPRETED_CLIENTS: readonly PayingClient[] = [
-  ...HTTP_CLIENTS,
-  BOTO3,
+export const NODE_PAYERS: readonly PayingClient[] = httpClients(NODE_CLIENTS);
+export const PYTHON_PAYERS: readonly PayingClient[] = [...httpClients(PYTHON_CLIENTS), BOTO3];
+
+function channelOptions(summary: string): Record<string, number> {
+  const [, name, value] = /channel option (\S+) to (\d+)/.exec(summary) ?? [];
+  return name === undefined ? {} : { [name]: Number(value) };
+}
+
+function callWithGrpcio(call: PayoutCall): Promise<unknown> {
+  const options = Object.entries({ 'grpc.service_config': call.settings, ...channelOptions(call.summary) });
+  return viaHttp((_settings, _address, [start]) =>
+    runPython(`import contextlib, grpc, urllib.request
+with grpc.insecure_channel("${call.address}", [tuple(each) for each in ${JSON.stringify(options)}]) as channel:
+    urllib.request.urlopen("http://${start?.[1]}")
+    with contextlib.suppress(grpc.RpcError):
+        channel.unary_unary("${GRPC_PAYOUT}")(b"")
+`),
+  )(call);
+}
+
+export const GRPC_AND_NGINX_PAYERS: readonly PayingClient[] = [
   {
     target: 'grpc',
+    name: 'grpc-js',
     defaults: '{}',
-    call: ({ settings, address, onCall }) => {
+    call: ({ settings, summary, address, onCall }) => {
       onCall();
-      return callGrpcJs(settings, address, [GRPC_PAYOUT]);
+      const waitForReady = summary.includes('waitForReady: true');
+      return callGrpcJs(settings, address, [GRPC_PAYOUT], channelOptions(summary), Infinity, waitForReady);
     },
   },
+  { target: 'grpc', name: 'grpcio', defaults: '{}', call: callWithGrpcio },
   {
     target: 'nginx',
     defaults: '',

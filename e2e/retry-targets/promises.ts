@@ -1,6 +1,6 @@
 /**
  * Checks the promises of an answer with a real client: no second payment, no call beyond its stated time, and one
- * completed call after `outage_ms`. A promise with a condition is checked only in a run that meets the condition.
+ * completed call within the stated delay after `outage_ms`, and after a tenth of it. A promise with a condition is checked only in a run that meets the condition.
  */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -17,12 +17,16 @@ export const DEADLINE_MS = 3000;
 /** Covers the scheduling delay of a busy machine, and the exit of the client's process. */
 export const DELAY_MS = 3000;
 export const GRPC_PAYOUT = '/bank.Payouts/Create';
+/** Covers a late timer and the connection. */
+const TIMER_MS = 200;
 const ATTEMPT_MS = 4000;
 const KEY_WINDOW_MS = 10_000;
 
 type Method = 'POST' | 'PUT';
 export interface PayoutCall {
   readonly settings: string;
+  /** It names the options that the settings cannot hold. Empty for the client's defaults. */
+  readonly summary: string;
   readonly address: string;
   readonly method: Method;
   /** To be called just before the request is sent. */
@@ -33,6 +37,8 @@ export interface PayoutCall {
 
 export interface PayingClient {
   readonly target: string;
+  /** Tells apart the clients of one target. */
+  readonly name?: string;
   /** Ignores a failure of the call. */
   readonly call: (call: PayoutCall) => Promise<unknown>;
   /** Takes the place of the settings, and configures as little as the library allows. */
@@ -46,13 +52,13 @@ const { resultOf } = toolCaller<RetryReport>('generate_retry_config');
 export async function checkPromises(clients: readonly PayingClient[]): Promise<string> {
   const lines: string[] = [];
   for (const client of clients) {
-    const trials = [downFromStart, returningLate, losingResponse, forgettingKeys, throughOutage];
+    const trials = [downFromStart, returningLate, losingResponse, forgettingKeys, throughOutage, throughShortOutage];
     const run = (trial: (client: PayingClient) => Promise<string>): Promise<string> =>
       trial(client).catch((error: unknown) => `${VIOLATED} ${String(error)}`);
     const results: string[] = [];
     if (client.isHeavy) for (const trial of trials) results.push(await run(trial));
     else results.push(...(await Promise.all(trials.map(run))));
-    lines.push(`\n      ${client.target}: ${results.join('; ')}`);
+    lines.push(`\n      ${client.name ?? client.target}: ${results.join('; ')}`);
   }
   expectThat(!lines.join().includes(VIOLATED), lines.join(''));
   return lines.join('');
@@ -111,9 +117,25 @@ async function throughOutage(client: PayingClient): Promise<string> {
     observe(client, input, { downMs: OUTAGE_MS }, { method: 'PUT' }),
     observe(client, input, { downMs: OUTAGE_MS }, { method: 'PUT', settings: client.defaults }),
   ]);
-  expectThat(sized.isCompleted && sized.payments === 1, `${sized.payments} payments after the outage`);
+  const delay = checkRecovery(sized, OUTAGE_MS);
   const seconds = ({ elapsedMs }: Observation): string => `${(elapsedMs / 1000).toFixed(1)} s`;
-  return `outage completed in ${seconds(sized)} (defaults ${defaults.isCompleted ? 'completed' : 'failed'} in ${seconds(defaults)})`;
+  return `outage completed in ${seconds(sized)}, ${delay} (defaults ${defaults.isCompleted ? 'completed' : 'failed'} in ${seconds(defaults)})`;
+}
+
+async function throughShortOutage(client: PayingClient): Promise<string> {
+  const input = { idempotent: true, outage_ms: OUTAGE_MS };
+  if ((await reportOf(client, input, 'PUT')).configs.length === 0) return 'short outage declined';
+  const downMs = OUTAGE_MS / 10;
+  return `short outage ${checkRecovery(await observe(client, input, { downMs }, { method: 'PUT' }), downMs)}`;
+}
+
+/** The server's clock excludes the exit of the client. */
+function checkRecovery({ report, isCompleted, payments, paidAfterMs }: Observation, downMs: number): string {
+  expectThat(isCompleted && payments === 1, `${payments} payments after an outage of ${downMs} ms`);
+  const statedMs = report.outage?.recovery_delay_ms ?? 0;
+  const text = `delay ${Math.round(paidAfterMs - downMs)} of ${statedMs} ms`;
+  expectThat(paidAfterMs - downMs <= statedMs + TIMER_MS, `${text} after an outage of ${downMs} ms`);
+  return text;
 }
 
 interface Observation {
@@ -122,6 +144,8 @@ interface Observation {
   readonly arrivals: number;
   readonly payments: number;
   readonly latePayments: number;
+  /** From the start of the call to the first payment. */
+  readonly paidAfterMs: number;
   readonly isCompleted: boolean;
 }
 
@@ -157,7 +181,8 @@ async function observe(
     timesMs.end ??= performance.now();
   };
   try {
-    await client.call({ settings, address: server.address, method, onCall, onEnd });
+    const summary = options.settings === undefined ? report.summary : '';
+    await client.call({ settings, summary, address: server.address, method, onCall, onEnd });
     const { start, end = performance.now() } = timesMs;
     expectThat(start !== undefined, 'the client did not start');
     await sleep(Math.max(0, start + watchMs - performance.now()));
@@ -174,6 +199,7 @@ async function observe(
       arrivals: counts.arrivals,
       payments: paymentsMs.length,
       latePayments,
+      paidAfterMs: (paymentsMs[0] ?? Infinity) - start,
       isCompleted: counts.responses > 0,
     };
   } finally {

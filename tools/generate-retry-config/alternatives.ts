@@ -69,6 +69,7 @@ const ALTERNATIVES: Readonly<Record<Problem, (analysis: PolicyAnalysis) => Itera
     ...unlessOutage(analysis, { max_attempts: 2 }, NO_RETRIES),
   ],
   unbounded_call: (analysis) => [...endingInTime(analysis), ...timeoutsInWindow(analysis).slice(0, 2)],
+  endless_call: endingInTime,
   extendable_call: endingInTime,
 };
 

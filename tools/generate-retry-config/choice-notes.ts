@@ -22,6 +22,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
   contention: 'because a client needs many attempts against so many others',
   overload: 'because the server otherwise stays overloaded after a simulated outage',
   unbounded_call: WITHIN_WINDOW,
+  endless_call: 'so that a call ends if the outage lasts longer',
   extendable_call: WITHIN_WINDOW,
 };
 

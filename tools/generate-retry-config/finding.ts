@@ -63,6 +63,7 @@ export type Problem =
   | 'contention'
   | 'overload'
   | 'unbounded_call'
+  | 'endless_call'
   | 'extendable_call';
 
 export type Reason = Problem | 'many_clients';

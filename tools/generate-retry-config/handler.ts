@@ -102,7 +102,7 @@ export function handleGenerateRetryConfig(
     ],
   };
   return addToAnswer(report, {
-    details: [...assumptionsOf(analysis, idempotency.required), ...defaultAssumptions(analysis)],
+    details: [...assumptionsOf(analysis, report), ...defaultAssumptions(analysis)],
     nextSteps: nextSteps(request, recovery).map(minor),
   });
 }
@@ -162,7 +162,7 @@ function evidenceOf(
 /** The assumption behind a field is minor if the brief result omits that field. */
 function assumptionsOf(
   { policy, failureRate, success: { assumesTimeouts }, request, behavior }: Analysis,
-  needsKey: boolean,
+  { idempotency: { required: needsKey }, outage }: Pick<RetryReport, 'idempotency' | 'outage'>,
 ): Note[] {
   const { showsHerd, showsOutage } = briefSections(request);
   const noteIf = (isShown: boolean, note: string): Note => (isShown ? note : minor(note));
@@ -184,7 +184,8 @@ function assumptionsOf(
       showsOutage,
       `overload: a server that was ${formatPercent(utilization)} busy, processes requests in order and does not notice that clients time out after ${attemptTimeoutMs ?? ASSUMED_TIMEOUT_MS} ms; a budget of ${(retryBudget ?? DEFAULT_BUDGET).ratio} retries per success.`,
     ),
-    ...(request.outage_ms === undefined
+    ...(outage === undefined ? [] : [minor('recovery_delay_ms: no response header, such as Retry-After, extends a wait.')]),
+    ...(outage?.recovery_load === undefined
       ? []
       : ['recovery_load: new calls arrive at a steady rate during the outage, and every one of them keeps retrying.']),
     ...(behavior.isUnlimited ? [`The attempts are unlimited, and the figures cover the first ${ATTEMPTS_MAX}.`] : []),

@@ -92,11 +92,8 @@ export function isWindowShort(analysis: PolicyAnalysis): boolean {
   return exceeds(analysis, 'assumedMs');
 }
 
-/** The answer for an outage states the key window that it needs, so that call needs a bound too. */
 export function isCallUnbounded(analysis: PolicyAnalysis): boolean {
-  const needsBound =
-    analysis.request.outage_ms !== undefined && !analysis.behavior.isUnlimited && reliesOnKey(analysis);
-  return exceeds(analysis, 'usualMs') || (needsBound && lastRetryOf(analysis).usualMs === Infinity);
+  return exceeds(analysis, 'usualMs');
 }
 
 export function isCallExtendable(analysis: PolicyAnalysis): boolean {

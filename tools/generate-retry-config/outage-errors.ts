@@ -12,11 +12,11 @@ import { nameTargets } from './target-configs.ts';
 
 /** A hang is retried only if a timeout ends it. */
 function unretriedErrors({ request, policy, configs }: PolicyAnalysis): RetryableError[] {
-  const clients = configs.length > 0 ? configs : [{ retriedErrors: policy.retryOn, timeouts: policy }];
+  const clients = configs.length > 0 ? configs : [{ retriedErrors: policy.retryOn, timeouts: policy, underlying: {} }];
   const isRetried = (error: RetryableError): boolean =>
     clients.every(
-      ({ retriedErrors, timeouts }) =>
-        withImpliedErrors(retriedErrors).includes(error) &&
+      ({ retriedErrors, timeouts, underlying }) =>
+        (withImpliedErrors(retriedErrors).includes(error) || (error === 'connect_failure' && 'waitForReady' in underlying)) &&
         (error !== 'timeout' || Number.isFinite(timeouts.attemptTimeoutMs ?? policy.attemptTimeoutMs)),
     );
   return request.outage_ms === undefined ? [] : outageErrors(request).filter((error) => !isRetried(error));

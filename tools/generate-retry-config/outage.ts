@@ -1,7 +1,7 @@
 /** Sizes and checks the retries for `outage_ms`: a call must still make an attempt after an outage of that length. */
 
 import { firstWaitMs, OUTAGE_MISS_RATE, persistenceOf, recoveryLoad } from '../../src/engines/retry/outage.ts';
-import { ATTEMPTS_MAX, type RetryPolicy } from '../../src/engines/retry/policy.ts';
+import { ATTEMPTS_MAX, mayHaveTakenEffect, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import { policyWait, type WaitRange } from '../../src/engines/retry/wait-range.ts';
 import { present } from '../../src/kernel/answer.ts';
@@ -14,14 +14,14 @@ import type { Change, Finding, PolicyAnalysis } from './finding.ts';
 import { ATTEMPT_MS_MIN, LATE_MS, lastRetryOf, reliesOnKey } from './key-window.ts';
 import { lacksKey, outageErrorConditions, outagePromise } from './outage-errors.ts';
 import { analyzeIfValid, withChange } from './policy-analysis.ts';
-import { BACKOFF_ARGUMENTS } from './request.ts';
+import { BACKOFF_ARGUMENTS, outageErrors } from './request.ts';
 import { DEADLINE_MS_MAX, MULTIPLIER_MAX, type RetryReport, type RetryRequest, retryRequestSchema } from './schema.ts';
 import { nameTargets, type TargetConfig, targetConfigs } from './target-configs.ts';
 import { formatTime, unless } from './time-format.ts';
 import { neededTimeoutMs } from './timing-findings.ts';
 
 /** The longest wait as a fraction of the outage. A smaller one ends the call sooner after the recovery, with more load. */
-const CAP_FRACTIONS = [1 / 4, 1 / 2, 1 / 8, 1 / 16, 1 / 32, 1, 2, 8];
+const CAP_FRACTIONS = [1 / 4, 1 / 3, 1 / 2, 1 / 8, 1 / 16, 1 / 32, 1, 2, 8];
 /** Without an attempt timeout, a deadline leaves the successful attempt as much time as Envoy's default does. */
 const RESPONSE_MS = 15_000;
 
@@ -30,13 +30,22 @@ type Client = Pick<TargetConfig, 'attempts' | 'isUnlimited' | 'wait' | 'retriedE
   readonly deadlineMs: number;
   /** The 99th percentile of the latency, if it is known. */
   readonly responseMs: number;
+  /** The call waits for the connection, and the outage has no other error that the client retries. */
+  readonly needsNoRetries: boolean;
 };
 
 function clientsOf({ policy, configs, request }: Pick<PolicyAnalysis, 'policy' | 'configs' | 'request'>): Client[] {
   const responseMs = request.latency_ms?.[1] ?? 0;
   const { deadlineMs = Infinity, maxAttempts, isUnlimited = false, retryOn, retryBudget } = policy;
   if (configs.length > 0)
-    return configs.map((config) => ({ ...config, responseMs, deadlineMs: config.timeouts.deadlineMs ?? deadlineMs }));
+    return configs.map((config) => ({
+      ...config,
+      responseMs,
+      deadlineMs: config.timeouts.deadlineMs ?? deadlineMs,
+      needsNoRetries:
+        config.underlying.waitForReady !== undefined &&
+        !outageErrors(request).some((error) => mayHaveTakenEffect(error) && config.retriedErrors.includes(error)),
+    }));
   const wait = (retry: number): WaitRange => {
     const { minMs, maxMs } = policyWait(policy, retry);
     // Decorrelated waits depend on each other, so only their minimum is known.
@@ -51,6 +60,7 @@ function clientsOf({ policy, configs, request }: Pick<PolicyAnalysis, 'policy' |
       underlying: { retryQuota: retryBudget?.burst },
       deadlineMs,
       responseMs,
+      needsNoRetries: false,
     },
   ];
 }
@@ -63,11 +73,17 @@ function retriesRefusal({ attempts, retriedErrors }: Client): boolean {
   return attempts > 1 && (retriedErrors.includes('connect_failure') || retriedErrors.includes('unavailable'));
 }
 
-function downtimeMs({ underlying }: Client, outageMs: number): number {
+function reconnectedMs({ underlying }: Client, outageMs: number): number {
   return outageMs + (underlying.reconnectMs?.(outageMs) ?? 0);
 }
 
+/** The time during which attempts fail. */
+function downtimeMs(client: Client, outageMs: number): number {
+  return client.underlying.waitForReady ? outageMs : reconnectedMs(client, outageMs);
+}
+
 function waitsOut(client: Client, outageMs: number): boolean {
+  if (client.needsNoRetries) return true;
   const hasNoLimit = client.isUnlimited && client.underlying.retryQuota === undefined;
   return (
     retriesRefusal(client) && (hasNoLimit || persistenceOf(waitsOf(client)).waitedMs >= downtimeMs(client, outageMs))
@@ -75,7 +91,8 @@ function waitsOut(client: Client, outageMs: number): boolean {
 }
 
 /** The last failing attempt may start just before the recovery, take its whole timeout, and precede the longest wait. */
-function latestStartMs(client: Client, policy: RetryPolicy, outageMs: number): number {
+function latestRetryMs(client: Client, policy: RetryPolicy, outageMs: number): number {
+  if (client.needsNoRetries) return outageMs;
   const downMs = downtimeMs(client, outageMs);
   const wait =
     policy.jitterMode === 'decorrelated' && client.wait(1).minMs === client.wait(1).maxMs
@@ -90,6 +107,16 @@ function latestStartMs(client: Client, policy: RetryPolicy, outageMs: number): n
   return downMs + longestMs + (policy.attemptTimeoutMs ?? 0);
 }
 
+/** The success of a call must not depend on an option outside the settings, so this assumes the default reconnection. */
+function latestStartMs(client: Client, policy: RetryPolicy, outageMs: number): number {
+  return Math.max(latestRetryMs(client, policy, outageMs), reconnectedMs(client, outageMs));
+}
+
+/** A shorter outage ends during an earlier wait, so the delay is also a bound for it. */
+function recoveryDelayMs(client: Client, policy: RetryPolicy, outageMs: number): number {
+  return Math.max(latestRetryMs(client, policy, outageMs) - outageMs, client.underlying.waitForReady?.reconnectMs ?? 0);
+}
+
 function outlasts(client: Client, policy: RetryPolicy, outageMs: number): boolean {
   const { outageLimitMs = Infinity } = client.underlying;
   const isInTime = latestStartMs(client, policy, outageMs) + client.responseMs < client.deadlineMs;
@@ -100,6 +127,14 @@ export function missesOutage(analysis: PolicyAnalysis): boolean {
   const { policy } = analysis;
   const { outageMs } = policy;
   return outageMs !== undefined && !clientsOf(analysis).every((client) => outlasts(client, policy, outageMs));
+}
+
+/** A call that waits for a connection needs a deadline, and so does the key window that the answer states. */
+export function isCallEndless(analysis: PolicyAnalysis): boolean {
+  if (analysis.request.outage_ms === undefined) return false;
+  const clients = clientsOf(analysis);
+  if (clients.some(({ underlying, deadlineMs }) => underlying.waitForReady && deadlineMs === Infinity)) return true;
+  return !analysis.behavior.isUnlimited && reliesOnKey(analysis) && lastRetryOf(analysis).usualMs === Infinity;
 }
 
 /** The deadline with which the attempt after the outage can finish. */
@@ -152,8 +187,9 @@ function backoffsFor({ policy, isGiven }: PolicyAnalysis, outageMs: number): Bac
       };
     };
     const shortMs = firstWaitMs(capMs);
-    // With few attempts, the second wait must already reach the cap.
-    return [backoff(shortMs), backoff(capMs / 8), backoff(shortMs, true), backoff(capMs / 2), backoff(capMs)];
+    // A steep backoff makes a short outage cost the longest wait, so it only makes up for the caller's first wait.
+    const steep = isGiven('initial_delay_ms') ? [backoff(shortMs, true)] : [];
+    return [backoff(shortMs), backoff(capMs / 8), ...steep, backoff(capMs / 2), backoff(capMs)];
   });
 }
 
@@ -195,9 +231,15 @@ export function outageRow(analysis: PolicyAnalysis): RetryReport['outage'] {
           recoveryLoad({ ...policy, maxAttempts: attempts, isUnlimited }, request.outage_ms ?? 0, rng, wait),
         );
   const windowMs = reliesOnKey(analysis) ? neededWindowMs(analysis) : Infinity;
+  const clients = clientsOf(analysis);
+  const delaysMs = clients.map((client) => recoveryDelayMs(client, policy, request.outage_ms ?? 0));
+  const isQueued = clients.some(({ underlying }) => underlying.waitForReady);
   return {
-    recovery_load: Number(Math.max(...loads).toPrecision(2)),
-    ...defined({ key_window_s: windowMs === Infinity ? undefined : Math.ceil(windowMs / 1000) }),
+    recovery_delay_ms: Math.ceil(Math.max(...delaysMs)),
+    ...defined({
+      recovery_load: isQueued ? undefined : Number(Math.max(...loads).toPrecision(2)),
+      key_window_s: windowMs === Infinity ? undefined : Math.ceil(windowMs / 1000),
+    }),
   };
 }
 
@@ -212,21 +254,25 @@ export function outageFindings(analysis: PolicyAnalysis): Finding[] {
   const row = outageRow(analysis);
   if (row === undefined) return [missedOutageFinding(analysis, request.outage_ms)];
   const clients = clientsOf(analysis);
-  const isCertain = clients.every((client) => client.isUnlimited || persistenceOf(waitsOf(client)).isCertain);
+  const isCertain = clients.every((client) => client.isUnlimited || client.needsNoRetries || persistenceOf(waitsOf(client)).isCertain);
   const calls = isCertain
     ? 'a call still succeeds'
     : `at least ${formatPercent(1 - OUTAGE_MISS_RATE)} of calls still succeed`;
-  const capacity =
-    request.utilization === undefined
-      ? ''
-      : `, or ${formatPercent(Number((row.recovery_load * request.utilization).toPrecision(2)))} of its capacity`;
-  return [
-    outagePromise(analysis, calls, formatTime(request.outage_ms)),
-    ...keyWindowResults(analysis, row.key_window_s).map((outcome) => ({ outcome })),
-    {
-      outcome: `at the recovery, the server gets about ${row.recovery_load} times its usual rate of requests${capacity}`,
-    },
+  const delay = `after any outage up to that length, the next attempt starts within ${formatTime(row.recovery_delay_ms)} of the recovery`;
+  const promise = outagePromise(analysis, calls, formatTime(request.outage_ms));
+  const results = [
+    ...(promise.harm === undefined ? [delay] : []),
+    ...keyWindowResults(analysis, row.key_window_s),
+    describeRecoveryLoad(row.recovery_load, request.utilization),
   ];
+  return [promise, ...results.map((outcome) => ({ outcome }))];
+}
+
+function describeRecoveryLoad(load: number | undefined, utilization: number | undefined): string {
+  if (load === undefined) return 'when a channel reconnects, it sends all of its waiting calls at once';
+  const capacity =
+    utilization === undefined ? '' : `, or ${formatPercent(Number((load * utilization).toPrecision(2)))} of its capacity`;
+  return `at the recovery, the server gets about ${load} times its usual rate of requests${capacity}`;
 }
 
 /** If the caller gave the window, its own finding has this figure. */
@@ -245,8 +291,8 @@ function keyWindowResults(analysis: PolicyAnalysis, seconds: number | undefined)
 /** What else can end the retries of a call during the outage. */
 export function outageConditions(analysis: PolicyAnalysis): Text[] {
   const { request, policy, configs } = analysis;
-  const load = outageRow(analysis)?.recovery_load;
-  if (load === undefined) return [];
+  const row = outageRow(analysis);
+  if (row === undefined) return [];
   const isBudgeted =
     configs.length === 0
       ? policy.retryBudget !== undefined
@@ -256,7 +302,7 @@ export function outageConditions(analysis: PolicyAnalysis): Text[] {
     isBudgeted
       ? 'The calls of a client share a limit on retries, so they give up sooner if many of them meet the outage.'
       : undefined,
-    load * (request.utilization ?? 0) > 1
+    (row.recovery_load ?? 0) * (request.utilization ?? 0) > 1
       ? text`The backlog exceeds the capacity, which prolongs the outage: shed load at the server, and add that time to ${arg('outage_ms')}.`
       : undefined,
   ]);
@@ -296,8 +342,8 @@ function missedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Findin
 }
 
 function shortfall(client: Client, outageMs: number, name: string): string {
-  if (!retriesRefusal(client)) return `with these arguments, a refused connection is not retried by ${name}`;
-  if (waitsOut(client, outageMs) || client.deadlineMs <= outageMs)
+  if (!client.needsNoRetries && !retriesRefusal(client)) return `with these arguments, a refused connection is not retried by ${name}`;
+  if (waitsOut(client, outageMs) || client.deadlineMs <= reconnectedMs(client, outageMs))
     return 'the deadline can end a call before its first attempt after the recovery';
   return `if each attempt fails at once, ${name} can give up after ${formatTime(persistenceOf(waitsOf(client)).waitedMs)}`;
 }

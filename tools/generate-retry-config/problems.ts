@@ -4,7 +4,7 @@ import { repeatsEffect } from './advice.ts';
 import type { PolicyAnalysis, Problem } from './finding.ts';
 import { isCallExtendable, isCallUnbounded, isWindowShort } from './key-window.ts';
 import { isContended, isOverloaded, isSynchronized, multipliesLayers } from './load-findings.ts';
-import { missesOutage } from './outage.ts';
+import { isCallEndless, missesOutage } from './outage.ts';
 import { failsDuringOutage } from './outage-errors.ts';
 import { BACKOFF_ARGUMENTS } from './request.ts';
 import type { RetryRequest } from './schema.ts';
@@ -16,7 +16,7 @@ interface ProblemKind {
   readonly acceptedWith: readonly (keyof RetryRequest)[];
 }
 
-/** By descending priority. The last two are no harm: they only add a condition to the answer. */
+/** By descending priority. The last three are no harm: they only add a condition to the answer. */
 export const PROBLEMS: Readonly<Record<Problem, ProblemKind>> = {
   duplicates: { isPresent: repeatsEffect, acceptedWith: [] },
   missed_outage: { isPresent: missesOutage, acceptedWith: [] },
@@ -33,6 +33,7 @@ export const PROBLEMS: Readonly<Record<Problem, ProblemKind>> = {
   contention: { isPresent: isContended, acceptedWith: ['max_attempts', 'deadline_ms', ...BACKOFF_ARGUMENTS] },
   overload: { isPresent: isOverloaded, acceptedWith: ['max_attempts', 'retry_on', 'retry_budget'] },
   unbounded_call: { isPresent: isCallUnbounded, acceptedWith: [] },
+  endless_call: { isPresent: isCallEndless, acceptedWith: [] },
   extendable_call: { isPresent: isCallExtendable, acceptedWith: [] },
 };
 

@@ -227,7 +227,15 @@ export const retryReportSchema = z.object({
     .describe('Whether the service recovers after an outage, or retries keep it down.'),
   outage: z
     .object({
-      recovery_load: z.number().describe('Attempts per second when the outage ends, as a multiple of the usual calls.'),
+      recovery_delay_ms: z
+        .number()
+        .describe('Longest time from the end of any outage up to outage_ms until the next attempt of a call.'),
+      recovery_load: z
+        .number()
+        .optional()
+        .describe(
+          'Attempts per second when the outage ends, as a multiple of the usual calls; absent if gRPC queues the calls.',
+        ),
       key_window_s: z
         .number()
         .optional()

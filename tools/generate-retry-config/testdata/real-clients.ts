@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ChannelOptions, Client, credentials } from '@grpc/grpc-js';
+import { type ChannelOptions, Client, credentials, Metadata } from '@grpc/grpc-js';
 import axios, { type AxiosInstance } from 'axios';
 import type { IPolicy } from 'cockatiel';
 import type { Got } from 'got';
@@ -106,10 +106,10 @@ http {
   }
 }
 
-export async function callGrpcJs(settings: string, address: string, paths: readonly string[], options: ChannelOptions = {}, timeoutMs = Infinity): Promise<void> {
+export async function callGrpcJs(settings: string, address: string, paths: readonly string[], options: ChannelOptions = {}, timeoutMs = Infinity, waitForReady = false): Promise<void> {
   const client = new Client(address, credentials.createInsecure(), { 'grpc.service_config': settings, ...options });
   const asIs = (bytes: Buffer): Buffer => bytes;
-  for (const path of paths) await new Promise((done) => void client.makeUnaryRequest(path, asIs, asIs, Buffer.of(), { deadline: Date.now() + timeoutMs }, done));
+  for (const path of paths) await new Promise((done) => void client.makeUnaryRequest(path, asIs, asIs, Buffer.of(), new Metadata({ waitForReady }), { deadline: Date.now() + timeoutMs }, done));
   client.close();
 }
 

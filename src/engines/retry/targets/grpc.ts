@@ -4,8 +4,11 @@
  *
  * `timeout` is the deadline for all attempts. It is written with nine decimals because grpc-js parses the fractional
  * digits as nanoseconds.
+ *
+ * For an outage, `waitForReady` queues a call while the channel has no connection: https://grpc.io/docs/guides/wait-for-ready.
  */
 
+import { present } from '../../../kernel/answer.ts';
 import { arg, text } from '../../../kernel/text.ts';
 import { type GrpcName, grpcNameOf } from '../operation-name.ts';
 import type { RetryPolicy } from '../policy.ts';
@@ -20,6 +23,8 @@ const ATTEMPTS_MAX = 5;
 const HEDGED_ATTEMPTS = 2;
 const JITTER = 0.2;
 const TOKENS_MAX = 1000;
+/** The reconnection backoff: https://grpc.github.io/grpc/cpp/md_doc_connection-backoff.html. */
+const RECONNECT = { firstMs: 1000, multiplier: 1.6, capMs: 120_000 };
 
 export const GRPC_STATUS: ErrorNames = {
   connect_failure: ['UNAVAILABLE'],
@@ -44,13 +49,14 @@ export const GRPC = defineTarget(
     validatedBy: 'grpc-js 1.14 and grpc-go 1.86, run against a failing server',
   },
   (policy, operation) => {
-    const { deadlineMs, retryBudget } = policy;
+    const { deadlineMs, retryBudget, outageMs } = policy;
     const name = grpcNameOf(operation.name);
     const codes = namesOf(GRPC_STATUS, policy.retryOn);
     const retries = policy.maxAttempts > 1 && codes.length > 0;
     const attemptsMax = policy.hedgeAfterMs === undefined ? ATTEMPTS_MAX : HEDGED_ATTEMPTS;
     const methodConfig = {
       name: [name],
+      ...(outageMs !== undefined && { waitForReady: true }),
       ...(deadlineMs === undefined ? {} : { timeout: `${(deadlineMs / 1000).toFixed(9)}s` }),
       ...(retries ? attemptsConfig(policy, codes) : {}),
     };
@@ -62,12 +68,15 @@ export const GRPC = defineTarget(
       content: formatJson(config),
       attempts: retries ? Math.min(attemptsMax, policy.maxAttempts) : 1,
       scope: scopeOf(name),
-      underlying: { reconnectMs },
+      underlying: {
+        reconnectMs,
+        ...(outageMs !== undefined && { waitForReady: { reconnectMs: (1 + JITTER) * reconnectCapMs(outageMs) } }),
+      },
       safeOnlyIf: policy.retryOn.includes('rate_limited') ? EXHAUSTED_BEFORE_EFFECT : undefined,
       delayHeader: 'grpc-retry-pushback-ms',
       ...waits(policy),
       timeouts: { attemptTimeoutMs: Infinity },
-      advice: attemptLimitOptions(policy),
+      advice: present([channelOptions(policy), attemptLimitOptions(policy)]).join(' ') || undefined,
       caveats: caveats(policy),
       limits: ['deadlineMs', 'retryBudget', 'hedgeAfterMs'],
       retriedErrors: effectiveErrors(GRPC_STATUS, policy.retryOn),
@@ -82,14 +91,29 @@ export const GRPC = defineTarget(
 );
 
 /**
- * A channel fails calls at once until it has reconnected. Its backoff starts at 1 s and grows by 1.6 up to 120 s, with
- * ±20% jitter: backoff-timeout.ts of grpc-js.
+ * grpc-js multiplies the jittered backoff (backoff-timeout.ts), so each one exceeds the one before by at most a fixed
+ * fraction of it. The earlier backoffs add up to less than the outage.
  */
 function reconnectMs(outageMs: number): number {
-  let backoffMs = 1000;
-  for (let elapsedMs = backoffMs * (1 - JITTER); elapsedMs < outageMs; elapsedMs += backoffMs * (1 - JITTER))
-    backoffMs = Math.min(120_000, 1.6 * backoffMs);
-  return backoffMs * (1 + JITTER);
+  const { firstMs, multiplier, capMs } = RECONNECT;
+  return Math.min((1 + JITTER) * capMs, (1 + JITTER) * firstMs + ((1 + JITTER) * multiplier - 1) * outageMs);
+}
+
+function reconnectCapMs(outageMs: number): number {
+  return Math.min(RECONNECT.capMs, Math.max(RECONNECT.firstMs, Math.round(outageMs / 10)));
+}
+
+/**
+ * A service config cannot limit the reconnection backoff. grpc-js parses `waitForReady`, but load-balancing-call.ts
+ * reads it only from the metadata.
+ */
+function channelOptions({ outageMs }: RetryPolicy): string | undefined {
+  if (outageMs === undefined) return undefined;
+  return (
+    `Set the channel option grpc.max_reconnect_backoff_ms to ${reconnectCapMs(outageMs)} (in Go, MaxDelay of WithConnectParams), ` +
+    `or reconnecting can take ${Math.ceil(reconnectMs(outageMs) / 1000)} s. ` +
+    'In Node.js, also pass new Metadata({ waitForReady: true }), because grpc-js ignores that field of the service config.'
+  );
 }
 
 /** Keeps the lists of names and status codes on one line each. */

@@ -72,6 +72,8 @@ export interface UnderlyingDefaults {
   readonly resends?: true;
   /** The longest delay between the end of an outage and the next connection attempt. */
   readonly reconnectMs?: (outageMs: number) => number;
+  /** A call waits for the connection without using an attempt. `reconnectMs` is that delay with the options in `advice`. */
+  readonly waitForReady?: { readonly reconnectMs: number };
   /** The retries that a single call can make before it exhausts a token bucket. */
   readonly retryQuota?: number | undefined;
   /** All calls share a limit on retries that is no budget of the policy, such as a circuit breaker. */
