@@ -11,7 +11,7 @@ import { choiceNotes } from './choice-notes.ts';
 import type { Analysis, Finding } from './finding.ts';
 import { dedupWindowFindings, reliesOnKey } from './key-window.ts';
 import { hedgingFindings, herdFindings, layerFindings, overloadFindings, successFindings } from './load-findings.ts';
-import { outageFindings } from './outage.ts';
+import { otherLayerNotes, outageFindings } from './outage.ts';
 import { lostWriteNotes } from './outage-errors.ts';
 import { describeFailingCall, describeSafety, describeSingleAttempt, nameSettings } from './overview.ts';
 import { PROBLEMS } from './problems.ts';
@@ -39,14 +39,15 @@ export function isWithheld({ isGiven }: Analysis, findings: readonly Finding[]):
 
 export function answerOf(analysis: Analysis, findings: readonly Finding[]): Answer {
   const [problem, ...otherProblems] = findings.filter(({ harm }) => harm !== undefined);
-  const results = findings.filter(({ harm }) => harm === undefined).map(({ outcome }) => outcome);
+  const results = findings.filter(({ harm, isUndecided }) => !harm && !isUndecided).map(({ outcome }) => outcome);
+  const undecided = findings.filter(({ isUndecided }) => isUndecided).map(({ outcome }) => sentenceText(outcome));
   const further = otherProblems.flatMap((each) => [describeFurtherProblem(each, findings), remedyOf(each)]);
   if (problem !== undefined && isWithheld(analysis, findings))
     return {
-      outcome: describeProblem(problem),
+      outcome: joinText([describeProblem(problem), ...undecided]),
       facts: results.map((result) => text`With these settings, ${result}.`),
       remedy: text`No settings are returned. ${remedyOf(problem)}`,
-      conditions: [...lostWriteNotes(analysis), ...further],
+      conditions: [...lostWriteNotes(analysis), ...further, ...otherLayerNotes(analysis)],
     };
   const { outcome, facts = [] } =
     problem === undefined ? answerWithoutProblem(analysis, results) : answerWithProblem(analysis, problem, results);
@@ -54,13 +55,14 @@ export function answerOf(analysis: Analysis, findings: readonly Finding[]): Answ
   const chosen = choiceNotes(analysis);
   const isWindowUsed = reliesOnKey(analysis) || Object.values(analysis.choices).includes('short_dedup_window');
   return {
-    outcome,
+    outcome: joinText(problem === undefined ? [...undecided, outcome] : [outcome, ...undecided]),
     facts: [...facts, ...chosen.facts],
     details: targetFacts(analysis),
     remedy,
     conditions: [
       ...lostWriteNotes(analysis),
       ...further,
+      ...otherLayerNotes(analysis),
       ...chosen.conditions,
       ...conditions,
       ...limitNotes(analysis, problem !== undefined),

@@ -7,7 +7,7 @@ import { DEFAULT_POLICY, type RetryPolicy } from '../../src/engines/retry/policy
 import { isCloseWait } from '../../src/engines/retry/targets/differences.ts';
 import { policyWait, type WaitRange } from '../../src/engines/retry/wait-range.ts';
 import { arg, listText, sentenceText, type Text, text } from '../../src/kernel/text.ts';
-import type { Analysis } from './finding.ts';
+import type { PolicyAnalysis } from './finding.ts';
 import { targetConfigs } from './target-configs.ts';
 import { formatTime, formatWaits } from './time-format.ts';
 
@@ -17,7 +17,7 @@ const LONG_WAIT_MS = 60_000;
 /** Attempts that use less than this fraction of the deadline make the deadline irrelevant. */
 const DEADLINE_USE_MIN = 0.5;
 
-export function defaultAssumptions(context: Analysis): Text[] {
+export function defaultAssumptions(context: PolicyAnalysis): Text[] {
   const defaults = backoffDefaults(context);
   return [
     ...(defaults.length === 0
@@ -27,7 +27,7 @@ export function defaultAssumptions(context: Analysis): Text[] {
   ];
 }
 
-export function backoffDefaults(context: Analysis): Text[] {
+export function backoffDefaults(context: PolicyAnalysis): Text[] {
   const { policy, isDefault } = context;
   return [
     isDefault('initial_delay_ms') &&
@@ -41,16 +41,16 @@ export function backoffDefaults(context: Analysis): Text[] {
   ].filter((each) => each !== false);
 }
 
-function keepsClientBackoff({ policy, request }: Analysis): boolean {
+function keepsClientBackoff({ policy, request }: PolicyAnalysis): boolean {
   return policy.initialDelayMs !== request.initial_delay_ms;
 }
 
-export function isCappedByDefault(context: Analysis): boolean {
+export function isCappedByDefault(context: PolicyAnalysis): boolean {
   return context.isDefault('max_delay_ms') && changesWaits(context, { maxDelayMs: UNCAPPED_MS });
 }
 
 /** Gives the waits under the default cap of the target, or without a cap, if they differ from those reported. */
-function capAssumptions(context: Analysis): Text[] {
+function capAssumptions(context: PolicyAnalysis): Text[] {
   const { policy, configs, isDefault } = context;
   if (policy.maxDelayMs > DEFAULT_POLICY.maxDelayMs) return [];
   const { defaultMaxDelayMs: targetCapMs = 0, title } = context.behavior.target ?? {};
@@ -73,7 +73,7 @@ function capAssumptions(context: Analysis): Text[] {
   ];
 }
 
-export function longWaitNotes(context: Analysis): Text[] {
+export function longWaitNotes(context: PolicyAnalysis): Text[] {
   if (context.policy.hasDefaultBackoff || !context.isDefault('max_delay_ms')) return [];
   const longestMs = waitsOf(context).at(-1)?.maxMs ?? 0;
   if (longestMs < LONG_WAIT_MS || context.policy.multiplier === 1) return [];
@@ -89,7 +89,7 @@ export function longWaitNotes(context: Analysis): Text[] {
 }
 
 /** A caller who gives a deadline and no attempt count may expect retries until the deadline. */
-export function unusedDeadlineNotes(context: Analysis): Text[] {
+export function unusedDeadlineNotes(context: PolicyAnalysis): Text[] {
   const { attemptTimeoutMs, deadlineMs = 0, hedgeAfterMs, outageMs } = context.policy;
   // With an attempt timeout, the deadline is more likely an upper bound than a goal.
   const hasOtherAim = (attemptTimeoutMs ?? hedgeAfterMs ?? outageMs) !== undefined || context.behavior.isUnlimited;
@@ -102,7 +102,7 @@ export function unusedDeadlineNotes(context: Analysis): Text[] {
 }
 
 /** The waits of the target if there is exactly one, or else those of the policy. */
-function waitsOf(context: Analysis, change: Partial<RetryPolicy> = {}): WaitRange[] {
+function waitsOf(context: PolicyAnalysis, change: Partial<RetryPolicy> = {}): WaitRange[] {
   const policy = { ...context.policy, ...change };
   const name = context.behavior.target?.row.target;
   const [target] = name === undefined ? [] : targetConfigs([name], policy, context.operation);
@@ -112,7 +112,7 @@ function waitsOf(context: Analysis, change: Partial<RetryPolicy> = {}): WaitRang
   );
 }
 
-function changesWaits(context: Analysis, change: Partial<RetryPolicy>): boolean {
+function changesWaits(context: PolicyAnalysis, change: Partial<RetryPolicy>): boolean {
   const changed = waitsOf(context, change);
   return waitsOf(context).some((wait, index) => !isCloseWait(wait, changed[index] ?? wait));
 }

@@ -43,6 +43,8 @@ export interface Finding {
   readonly harm?: string;
   /** The caller's own values cause the problem, whatever the defaults are. */
   readonly isRequested?: boolean;
+  /** The outcome says that the arguments do not decide what the caller asked. */
+  readonly isUndecided?: boolean;
   readonly remedy?: Text;
   /** Set with `harm`. */
   readonly problem?: Problem;

@@ -38,7 +38,7 @@ import {
   throttleRow,
   totalWaitRow,
 } from './report-rows.ts';
-import { DEFAULT_BUDGET } from './request.ts';
+import { DEFAULT_BUDGET, otherAttempts } from './request.ts';
 import { FAILURE_RATE_DEFAULT, type RetryReport, type RetryRequest } from './schema.ts';
 import { targetNames } from './target-configs.ts';
 import { warningsOf } from './warnings.ts';
@@ -54,7 +54,7 @@ export function handleGenerateRetryConfig(
   const analysis = analyze(request, providedArguments);
   const { policy, behavior, isRepeatable, warnings, failureRate, success, throttles, herd, recovery } = analysis;
   const { fewest, most, schedule, longestMs } = behavior;
-  const { layers, clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT } = request;
+  const { clients = CLIENTS_DEFAULT, utilization = UTILIZATION_DEFAULT } = request;
   const renderCharts = (): RetryReport['charts'] => [
     { name: 'load', svg: loadChart(fewest.policy, failureRate, createPrng(request.seed).fork('throttles')) },
     { name: 'herd', svg: herdChart(herd, clients) },
@@ -68,10 +68,14 @@ export function handleGenerateRetryConfig(
   const lastRetryMs = reliesOnKey(analysis) ? lastRetryOf(analysis).usualMs : longestMs;
   const idempotency = idempotencyRow({ ...policy, retryOn }, isRepeatable, schedule, lastRetryMs);
   const report = {
-    ...withShortfall(answerOf(analysis, findings), harmful && 'violated', {
-      basis: SIMULATED_PROBLEMS.includes(harmful?.problem) ? 'sampled' : 'proof',
-      exercised: { policies: 1 },
-    }),
+    ...withShortfall(
+      answerOf(analysis, findings),
+      harmful ? 'violated' : findings.some(({ isUndecided }) => isUndecided) ? 'unknown' : undefined,
+      {
+        basis: SIMULATED_PROBLEMS.includes(harmful?.problem) ? 'sampled' : 'proof',
+        exercised: { policies: 1 },
+      },
+    ),
     ...(harmful?.problem && { problem: harmful.problem }),
     ...(isReturned && { policy: policyRow(analysis) }),
     warnings,
@@ -83,7 +87,7 @@ export function handleGenerateRetryConfig(
     amplification: {
       usual: rounded(attemptsPerCall(most.policy.maxAttempts, failureRate)),
       outage: most.policy.maxAttempts,
-      all_layers: layeredAttempts([most.policy.maxAttempts, ...layers]),
+      all_layers: layeredAttempts([most.policy.maxAttempts, ...otherAttempts(request)]),
     },
     throttles: throttles.map(throttleRow),
     herd: herd.map(herdRow),
@@ -184,7 +188,9 @@ function assumptionsOf(
       showsOutage,
       `overload: a server that was ${formatPercent(utilization)} busy, processes requests in order and does not notice that clients time out after ${attemptTimeoutMs ?? ASSUMED_TIMEOUT_MS} ms; a budget of ${(retryBudget ?? DEFAULT_BUDGET).ratio} retries per success.`,
     ),
-    ...(outage === undefined ? [] : [minor('recovery_delay_ms: no response header, such as Retry-After, extends a wait.')]),
+    ...(outage === undefined
+      ? []
+      : [minor('recovery_delay_ms: no response header, such as Retry-After, extends a wait.')]),
     ...(outage?.recovery_load === undefined
       ? []
       : ['recovery_load: new calls arrive at a steady rate during the outage, and every one of them keeps retrying.']),

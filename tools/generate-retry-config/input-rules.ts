@@ -142,9 +142,13 @@ function chooseAmongTargets({ targets }: RetryRequest): Adjusted {
   };
 }
 
+export function resolveTarget(name: string): string {
+  return lookUp(name, TARGET_ALIASES) ?? findName(name, targetNames()) ?? name;
+}
+
 function resolveTargets({ targets }: RetryRequest): Adjusted {
   const known = targetNames();
-  const names = targets.map((target) => lookUp(target, TARGET_ALIASES) ?? findName(target, known) ?? target);
+  const names = targets.map(resolveTarget);
   // The handler refuses these names, and shows the valid ones.
   const isRefused = (name: string): boolean => !/[a-z]/i.test(name) || name === 'list';
   const unsupported = names.filter(

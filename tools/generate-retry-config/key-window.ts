@@ -5,7 +5,8 @@ import { mayHaveTakenEffect } from '../../src/engines/retry/policy.ts';
 import { arg, listText, type Text, text } from '../../src/kernel/text.ts';
 import type { Change, Finding, PolicyAnalysis } from './finding.ts';
 import { solves } from './policy-analysis.ts';
-import { DEADLINE_MS_MAX } from './schema.ts';
+import { hasOtherRetries } from './request.ts';
+import { DEADLINE_MS_MAX, type RetryRequest } from './schema.ts';
 import type { TargetConfig } from './target-configs.ts';
 import { formatTime, unless } from './time-format.ts';
 import { isDeadlineShort } from './timing-findings.ts';
@@ -26,14 +27,17 @@ interface LastRetry {
   readonly assumedMs: number;
 }
 
-/** Whether a retry can repeat the operation, so that only a key on the server keeps it from taking effect twice. */
-export function reliesOnKey({ request, operation, policy, configs }: PolicyAnalysis): boolean {
-  const method = httpMethodOf(operation.name);
+/** Whether the operation may be safe to repeat only through an idempotency key. */
+export function needsKey({ operation, idempotent }: RetryRequest): boolean {
+  const method = httpMethodOf(operation);
+  if (READING_METHODS.includes(method ?? '')) return idempotent === false;
   // With `idempotent`, the caller of a PUT or DELETE may mean that it has a key.
-  const needsNoKey = READING_METHODS.includes(method ?? '')
-    ? request.idempotent !== false
-    : isIdempotentMethod(method) && request.idempotent === undefined;
-  if (needsNoKey) return false;
+  return !isIdempotentMethod(method) || idempotent !== undefined;
+}
+
+/** Whether a retry can repeat the operation, so that only a key on the server keeps it from taking effect twice. */
+export function reliesOnKey({ request, policy, configs }: PolicyAnalysis): boolean {
+  if (!needsKey(request)) return false;
   if (configs.length > 0) return configs.some(repeatsCalls);
   return policy.maxAttempts > 1 && (policy.retryOn.some(mayHaveTakenEffect) || policy.hedgeAfterMs !== undefined);
 }
@@ -104,7 +108,7 @@ export function isCallExtendable(analysis: PolicyAnalysis): boolean {
 export function keyWindowConditions(analysis: PolicyAnalysis): string[] {
   if (analysis.request.dedup_window_seconds === undefined || !reliesOnKey(analysis)) return [];
   const hasOtherSender =
-    analysis.request.layers.some((attempts) => attempts > 1) ||
+    hasOtherRetries(analysis.request) ||
     analysis.configs.some(({ redelivery, underlying }) => redelivery !== undefined || underlying.resends);
   return hasOtherSender || isCallExtendable(analysis) ? ['every attempt arrives within the deduplication window'] : [];
 }

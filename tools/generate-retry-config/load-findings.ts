@@ -13,7 +13,7 @@ import { roundSignificant } from '../../src/kernel/rounding.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
 import { ASSUMED_TIMEOUT_MS, herdOf, OUTAGE_MS, type Recovery, recoveryOf } from './effects.ts';
 import type { Analysis, Finding, PolicyAnalysis } from './finding.ts';
-import { DEFAULT_BUDGET } from './request.ts';
+import { DEFAULT_BUDGET, hasOtherRetries, otherAttempts } from './request.ts';
 import { targetConfigs } from './target-configs.ts';
 import { formatTime } from './time-format.ts';
 
@@ -60,15 +60,15 @@ export function successFindings(analysis: Analysis): Finding[] {
 }
 
 export function multipliesLayers({ request, behavior }: PolicyAnalysis): boolean {
-  return behavior.most.policy.maxAttempts > 1 && layeredAttempts(request.layers) > 1;
+  return behavior.most.policy.maxAttempts > 1 && hasOtherRetries(request);
 }
 
 export function layerFindings(analysis: PolicyAnalysis): Finding[] {
   const { request, behavior } = analysis;
-  const factors = [behavior.most.policy.maxAttempts, ...request.layers].filter((attempts) => attempts > 1);
+  const factors = [behavior.most.policy.maxAttempts, ...otherAttempts(request)].filter((attempts) => attempts > 1);
   if (factors.length < 2) return [];
   const load = behavior.isUnlimited
-    ? `each of this layer’s unlimited attempts becomes up to ${layeredAttempts(request.layers)}`
+    ? `each of this layer’s unlimited attempts becomes up to ${layeredAttempts(otherAttempts(request))}`
     : `one call becomes up to ${factors.join(' × ')} = ${layeredAttempts(factors)}`;
   if (!multipliesLayers(analysis))
     return [

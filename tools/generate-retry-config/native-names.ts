@@ -70,7 +70,16 @@ const ERROR_LISTS =
   );
 
 export function translateTargetNames(given: Fields): Record<string, unknown> {
-  const targets = itemsOf(given.targets).map(String);
+  const translated = translateFields(given, itemsOf(given.targets).map(String));
+  return Array.isArray(given.layers) ? { ...translated, layers: given.layers.map(translateLayer) } : translated;
+}
+
+function translateLayer(layer: unknown): unknown {
+  if (typeof layer !== 'object' || layer === null || Array.isArray(layer)) return layer;
+  return translateFields(layer as Fields, itemsOf((layer as Fields).target).map(String));
+}
+
+function translateFields(given: Fields, targets: readonly string[]): Record<string, unknown> {
   const translated = new Map<string, unknown>();
   const errorLists = Object.keys(given).filter((name) => ERROR_LISTS.includes(normalized(name)));
   for (const [name, value] of Object.entries(given)) {

@@ -7,7 +7,7 @@ import { formatList } from '../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../src/kernel/text.ts';
 import type { Finding, PolicyAnalysis } from './finding.ts';
 import { listErrors } from './overview.ts';
-import { outageErrors } from './request.ts';
+import { hasOtherRetries, outageErrors } from './request.ts';
 import { nameTargets } from './target-configs.ts';
 
 /** A hang is retried only if a timeout ends it. */
@@ -16,7 +16,8 @@ function unretriedErrors({ request, policy, configs }: PolicyAnalysis): Retryabl
   const isRetried = (error: RetryableError): boolean =>
     clients.every(
       ({ retriedErrors, timeouts, underlying }) =>
-        (withImpliedErrors(retriedErrors).includes(error) || (error === 'connect_failure' && 'waitForReady' in underlying)) &&
+        (withImpliedErrors(retriedErrors).includes(error) ||
+          (error === 'connect_failure' && 'waitForReady' in underlying)) &&
         (error !== 'timeout' || Number.isFinite(timeouts.attemptTimeoutMs ?? policy.attemptTimeoutMs)),
     );
   return request.outage_ms === undefined ? [] : outageErrors(request).filter((error) => !isRetried(error));
@@ -43,6 +44,7 @@ export function outagePromise(analysis: PolicyAnalysis, calls: string, length: s
     errors.includes('timeout') ? 'an attempt hangs' : '',
     others.length > 0 ? `an attempt fails with ${listErrors(others)}` : '',
     skipsPost ? 'the request is a POST or PATCH' : '',
+    hasOtherRetries(analysis.request) ? 'another layer times out first' : '',
   ]);
   const limit = exceptions.length > 0 ? `unless ${formatList(exceptions, 'or')}` : 'even if each attempt fails at once';
   return { outcome: `${calls} after an outage of ${length}, ${limit}` };
@@ -82,7 +84,7 @@ export function outageErrorConditions(analysis: PolicyAnalysis): Text[] {
   ]);
 }
 
-export function lostWriteNotes({ request }: PolicyAnalysis): Text[] {
+export function lostWriteNotes({ request }: Pick<PolicyAnalysis, 'request'>): Text[] {
   return request.outage_loses_writes && request.outage_ms !== undefined
     ? ['The outage can lose acknowledged writes. No retry restores them, because their calls have already succeeded.']
     : [];

@@ -1,12 +1,13 @@
 /** Sizes and checks the retries for `outage_ms`: a call must still make an attempt after an outage of that length. */
 
+import { layeredAttempts } from '../../src/engines/retry/load.ts';
 import { firstWaitMs, OUTAGE_MISS_RATE, persistenceOf, recoveryLoad } from '../../src/engines/retry/outage.ts';
 import { ATTEMPTS_MAX, mayHaveTakenEffect, type RetryPolicy } from '../../src/engines/retry/policy.ts';
 import { DAY_MS } from '../../src/engines/retry/targets/durations.ts';
 import { policyWait, type WaitRange } from '../../src/engines/retry/wait-range.ts';
 import { present } from '../../src/kernel/answer.ts';
 import { defined } from '../../src/kernel/defined.ts';
-import { formatPercent } from '../../src/kernel/format.ts';
+import { capitalize, formatPercent } from '../../src/kernel/format.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { roundUp } from '../../src/kernel/rounding.ts';
 import { arg, joinText, listText, type Text, text } from '../../src/kernel/text.ts';
@@ -14,7 +15,7 @@ import type { Change, Finding, PolicyAnalysis } from './finding.ts';
 import { ATTEMPT_MS_MIN, LATE_MS, lastRetryOf, reliesOnKey } from './key-window.ts';
 import { lacksKey, outageErrorConditions, outagePromise } from './outage-errors.ts';
 import { analyzeIfValid, withChange } from './policy-analysis.ts';
-import { BACKOFF_ARGUMENTS, outageErrors } from './request.ts';
+import { BACKOFF_ARGUMENTS, hasOtherRetries, otherAttempts, outageErrors } from './request.ts';
 import { DEADLINE_MS_MAX, MULTIPLIER_MAX, type RetryReport, type RetryRequest, retryRequestSchema } from './schema.ts';
 import { nameTargets, type TargetConfig, targetConfigs } from './target-configs.ts';
 import { formatTime, unless } from './time-format.ts';
@@ -131,7 +132,7 @@ export function missesOutage(analysis: PolicyAnalysis): boolean {
 
 /** A call that waits for a connection needs a deadline, and so does the key window that the answer states. */
 export function isCallEndless(analysis: PolicyAnalysis): boolean {
-  if (analysis.request.outage_ms === undefined) return false;
+  if (analysis.request.outage_ms === undefined || missesOutage(analysis)) return false;
   const clients = clientsOf(analysis);
   if (clients.some(({ underlying, deadlineMs }) => underlying.waitForReady && deadlineMs === Infinity)) return true;
   return !analysis.behavior.isUnlimited && reliesOnKey(analysis) && lastRetryOf(analysis).usualMs === Infinity;
@@ -252,9 +253,12 @@ export function outageFindings(analysis: PolicyAnalysis): Finding[] {
   const { request } = analysis;
   if (request.outage_ms === undefined) return [];
   const row = outageRow(analysis);
-  if (row === undefined) return [missedOutageFinding(analysis, request.outage_ms)];
+  if (row === undefined)
+    return [(hasOtherRetries(request) ? undecidedOutageFinding : missedOutageFinding)(analysis, request.outage_ms)];
   const clients = clientsOf(analysis);
-  const isCertain = clients.every((client) => client.isUnlimited || client.needsNoRetries || persistenceOf(waitsOf(client)).isCertain);
+  const isCertain = clients.every(
+    (client) => client.isUnlimited || client.needsNoRetries || persistenceOf(waitsOf(client)).isCertain,
+  );
   const calls = isCertain
     ? 'a call still succeeds'
     : `at least ${formatPercent(1 - OUTAGE_MISS_RATE)} of calls still succeed`;
@@ -271,7 +275,9 @@ export function outageFindings(analysis: PolicyAnalysis): Finding[] {
 function describeRecoveryLoad(load: number | undefined, utilization: number | undefined): string {
   if (load === undefined) return 'when a channel reconnects, it sends all of its waiting calls at once';
   const capacity =
-    utilization === undefined ? '' : `, or ${formatPercent(Number((load * utilization).toPrecision(2)))} of its capacity`;
+    utilization === undefined
+      ? ''
+      : `, or ${formatPercent(Number((load * utilization).toPrecision(2)))} of its capacity`;
   return `at the recovery, the server gets about ${load} times its usual rate of requests${capacity}`;
 }
 
@@ -308,6 +314,30 @@ export function outageConditions(analysis: PolicyAnalysis): Text[] {
   ]);
 }
 
+/** Another layer may outlast the outage, or repeat the attempts of this one. */
+function undecidedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Finding {
+  const client = clientsOf(analysis).find((each) => !outlasts(each, analysis.policy, outageMs)) as Client;
+  const { waitedMs, isCertain } = persistenceOf(waitsOf(client));
+  const repeatedMs = layeredAttempts(otherAttempts(analysis.request)) * waitedMs;
+  const bound =
+    isCertain && retriesRefusal(client) && client.deadlineMs === Infinity
+      ? `. If the other layers call this one, wait for it and retry its error, a call lasts at least ${formatTime(repeatedMs)}`
+      : '';
+  const alone = capitalize(shortfall(client, outageMs, 'this layer alone'));
+  return {
+    isUndecided: true,
+    outcome: text`it is unknown whether a call outlasts an outage of ${formatTime(outageMs)}. ${alone}${bound}`,
+  };
+}
+
+/** Bare numbers in `layers` decide the load, and no time. */
+export function otherLayerNotes({ request }: PolicyAnalysis): Text[] {
+  if (request.outage_ms === undefined || !hasOtherRetries(request)) return [];
+  return [
+    text`A number in ${arg('layers')} has no order, waits, timeout or errors. To judge the whole chain, list the policy of every layer there, the caller first.`,
+  ];
+}
+
 function missedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Finding {
   const { policy, configs } = analysis;
   const clients = clientsOf(analysis);
@@ -342,7 +372,8 @@ function missedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Findin
 }
 
 function shortfall(client: Client, outageMs: number, name: string): string {
-  if (!client.needsNoRetries && !retriesRefusal(client)) return `with these arguments, a refused connection is not retried by ${name}`;
+  if (!client.needsNoRetries && !retriesRefusal(client))
+    return `with these arguments, a refused connection is not retried by ${name}`;
   if (waitsOut(client, outageMs) || client.deadlineMs <= reconnectedMs(client, outageMs))
     return 'the deadline can end a call before its first attempt after the recovery';
   return `if each attempt fails at once, ${name} can give up after ${formatTime(persistenceOf(waitsOf(client)).waitedMs)}`;

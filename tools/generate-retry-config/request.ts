@@ -17,7 +17,7 @@ import type { TargetOperation } from '../../src/engines/retry/targets/scope.ts';
 import { withClientDefaults } from '../../src/engines/retry/targets/target.ts';
 import { defined } from '../../src/kernel/defined.ts';
 import { OUTAGE_ERRORS } from '../../src/kernel/outage.ts';
-import type { RetryRequest } from './schema.ts';
+import type { LayerRequest, RetryRequest } from './schema.ts';
 import { findTarget } from './target-configs.ts';
 
 export interface ParsedRequest {
@@ -89,6 +89,19 @@ export function defaultErrors(request: RetryRequest, operation = readOperation(r
   const hasKey = request.targets.length === 0 && request.dedup_window_seconds !== undefined;
   const isRequested = operation.isIdempotencyUnknown && namesAmbiguousErrors(request);
   return operation.isIdempotent || hasKey || isRequested ? DEFAULT_POLICY.retryOn : SAFE_ERRORS;
+}
+
+/** The attempts of the layers that are bare numbers, whose order, waits and errors are unknown. */
+export function otherAttempts({ layers }: RetryRequest): number[] {
+  return layers.filter((layer) => typeof layer === 'number');
+}
+
+export function layerPolicies({ layers }: RetryRequest): LayerRequest[] {
+  return layers.filter((layer) => typeof layer === 'object');
+}
+
+export function hasOtherRetries(request: RetryRequest): boolean {
+  return otherAttempts(request).some((attempts) => attempts > 1);
 }
 
 /** The errors that a call must survive. A leader that steps down can answer "not leader" to a write that then commits. */

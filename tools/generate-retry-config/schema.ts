@@ -13,7 +13,7 @@ import {
   summaryField,
   trailingFields,
 } from '../../src/runtime/schemas/common-fields.ts';
-import { terse } from '../../src/runtime/schemas/unlisted.ts';
+import { listedAs, terse, unlisted } from '../../src/runtime/schemas/unlisted.ts';
 
 const UNNAMED_OPERATION = 'operation';
 export const FAILURE_RATE_DEFAULT = 0.1;
@@ -29,6 +29,38 @@ const TARGETS_MAX = 60;
 const ms = z.number().min(0).max(DAY_MS);
 const positiveMs = z.number().min(0.001).max(DAY_MS);
 const fraction = z.number().min(0).max(1);
+
+const errors = z.array(z.enum(ALL_ERRORS)).min(1).max(ALL_ERRORS.length);
+
+/** The tool list omits the fields that repeat a top-level argument. */
+const layerSchema = z.strictObject({
+  target: z.string().max(60).optional().describe('Library or proxy, whose real behavior then applies, e.g. envoy.'),
+  name: z
+    .string()
+    .regex(/^\w[\w .-]{0,39}$/)
+    .optional()
+    .describe('For the answer, e.g. checkout; by default the target or the position.'),
+  max_attempts: z.int().min(-1).max(ATTEMPTS_MAX).describe('Including the first; -1 is unlimited.'),
+  initial_delay_ms: unlisted(ms.optional().describe('First wait.')),
+  max_delay_ms: unlisted(ms.optional().describe('Longest wait.')),
+  multiplier: unlisted(z.number().min(1).max(MULTIPLIER_MAX).optional().describe('Backoff multiplier.')),
+  jitter_mode: unlisted(z.enum(JITTERS).optional().describe('Method for randomizing the backoff.')),
+  jitter: unlisted(fraction.optional().describe('For proportional: largest deviation as a fraction.')),
+  attempt_timeout_ms: unlisted(positiveMs.optional().describe('Per attempt.')),
+  deadline_ms: unlisted(z.number().min(0.001).max(DEADLINE_MS_MAX).optional().describe('Per call of this layer.')),
+  retry_on: unlisted(errors.optional().describe('Errors that this layer retries for this operation.')),
+  cancellable: z
+    .boolean()
+    .optional()
+    .describe('Stops when its caller disconnects or times out; by default true only for a proxy.'),
+  error_status: z
+    .int()
+    .min(500)
+    .max(599)
+    .optional()
+    .describe('For a service: its HTTP status when it gives up, e.g. 503. By default, a layer passes the error on.'),
+  wait_for_ready: z.boolean().optional().describe('For gRPC: a call waits for the connection.'),
+});
 
 export const retryRequestSchema = z.strictObject({
   operation: z.string().max(200).default(UNNAMED_OPERATION).describe('E.g. POST /payments.'),
@@ -56,7 +88,7 @@ export const retryRequestSchema = z.strictObject({
   ),
   attempt_timeout_ms: terse(positiveMs.optional().describe('Per attempt.')),
   deadline_ms: terse(z.number().min(0.001).max(DEADLINE_MS_MAX).optional().describe('Per call.')),
-  outage_ms: z.number().min(1).max(DAY_MS).optional().describe('Outage to outlast.'),
+  outage_ms: terse(z.number().min(1).max(DAY_MS).optional().describe('Outage to outlast.')),
   outage_errors: terse(
     z
       .array(z.enum(OUTAGE_ERRORS))
@@ -66,18 +98,20 @@ export const retryRequestSchema = z.strictObject({
       .describe('How writes fail during the outage; by default in any of these ways.'),
   ),
   outage_loses_writes: terse(z.boolean().optional().describe('The outage can lose acknowledged writes.')),
-  retry_budget: z.number().min(0.001).max(1).optional().describe('Retries per success.'),
+  retry_budget: terse(z.number().min(0.001).max(1).optional().describe('Retries per success.')),
   hedge_after_ms: terse(positiveMs.optional().describe('Second request.')),
-  retry_on: terse(z.array(z.enum(ALL_ERRORS)).min(1).max(ALL_ERRORS.length).optional().describe('Errors to retry.')),
+  retry_on: terse(errors.optional().describe('Errors to retry.')),
   layers: z
-    .array(z.int().min(1).max(ATTEMPTS_MAX))
+    .array(z.union([z.int().min(1).max(ATTEMPTS_MAX), listedAs('object', layerSchema)]))
     .max(LAYERS_MAX)
     .default([])
-    .describe('Attempts of each other retrying layer.'),
+    .describe(
+      'Attempts of others, or all policies, caller first: {name, target, max_attempts…, cancellable, error_status, wait_for_ready}',
+    ),
   targets: z.array(z.string().max(60)).max(TARGETS_MAX).default([]).describe('E.g. grpc; ? lists all.'),
-  latency_ms: z.array(positiveMs).length(2).optional().describe('[median, p99] of one attempt.'),
+  latency_ms: z.array(positiveMs).length(2).optional().describe('[median, p99]'),
   // Optional rather than defaulted, so that the summary and the brief format can omit the figures that rest on defaults.
-  failure_rate: fraction.optional().meta({ default: FAILURE_RATE_DEFAULT }).describe('Per attempt.'),
+  failure_rate: terse(fraction.optional().meta({ default: FAILURE_RATE_DEFAULT }).describe('Per attempt.')),
   clients: terse(
     z
       .int()
@@ -107,7 +141,27 @@ const spreadFields = {
   max: z.number().describe('Maximum.'),
 };
 
-export const retryReportSchema = z.object({
+const boundsFields = { min: z.number().describe('Minimum.'), max: z.number().describe('Maximum.') };
+
+const chainOutcomesSchema = z.array(
+  z.object({
+    error: z.enum(ALL_ERRORS).describe('How the server fails during the outage; timeout is a hang.'),
+    success_rate: z
+      .number()
+      .optional()
+      .describe('Fraction of the calls that outlast outage_ms; sampled if the waits have jitter.'),
+    call_ms: z.object(boundsFields).optional().describe('How long the user waits; absent if a call can hang forever.'),
+    attempts: z.object(boundsFields).describe('Attempts per call at the server, including refused connections.'),
+    executions: z.number().describe('Most requests of one call that the server receives, and so may apply.'),
+    abandoned_attempts: z.number().optional().describe('Most attempts of one call for which nobody waits anymore.'),
+    recovery_delay_ms: z
+      .number()
+      .optional()
+      .describe('Longest time between two attempts, which bounds the delay after an outage up to outage_ms.'),
+  }),
+);
+
+const reportSchema = z.object({
   summary: summaryField,
   ...shortfallFields('the settings do harm, or none are returned'),
   policy: z
@@ -138,6 +192,7 @@ export const retryReportSchema = z.object({
   configs: z
     .array(
       z.object({
+        layer: z.string().optional().describe('Name of the layer in recommended.layers.'),
         target: z.string().describe('Library or proxy.'),
         format: z.string().describe('Language of the content.'),
         content: z.string().describe('The file or snippet.'),
@@ -243,6 +298,17 @@ export const retryReportSchema = z.object({
     })
     .optional()
     .describe('Cost of outlasting outage_ms; absent if the settings cannot.'),
+  chain: chainOutcomesSchema
+    .optional()
+    .describe('A call through the policies in layers, by error. Without outage_ms, the outage never ends.'),
+  recommended: z
+    .object({
+      retry_in: z.array(z.string()).describe('Names of the layers that should retry.'),
+      layers: z.array(layerSchema).describe('Settings of each layer, in the form of the argument.'),
+      chain: chainOutcomesSchema.describe('A call through these layers.'),
+    })
+    .optional()
+    .describe('The layers as given if they have no problem, or else corrected; absent if no correction was found.'),
   hedging: z
     .object({
       p99_ms: z.number().describe('99th percentile with the hedge.'),
@@ -266,5 +332,21 @@ export const retryReportSchema = z.object({
   ...trailingFields,
 });
 
+/** The figures of one policy, which the result for a chain of policies omits. */
+const POLICY_FIGURES = {
+  idempotency: true,
+  schedule: true,
+  total_wait_ms: true,
+  success_probability: true,
+  amplification: true,
+  throttles: true,
+  herd: true,
+  overload: true,
+} as const;
+
+export const retryReportSchema = reportSchema.partial(POLICY_FIGURES);
+
 export type RetryRequest = z.output<typeof retryRequestSchema>;
-export type RetryReport = Omit<z.input<typeof retryReportSchema>, 'reproduce'>;
+export type LayerRequest = z.output<typeof layerSchema>;
+export type RetryReport = Omit<z.input<typeof reportSchema>, 'reproduce'>;
+export type ChainReport = Omit<RetryReport, keyof typeof POLICY_FIGURES>;

@@ -1,6 +1,7 @@
 import { chartsField } from '../../src/render/diagrams/charts-page.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { briefReport } from './brief.ts';
+import { briefChainReport, handleChain, ignoredChainArguments, isChain } from './chain/handler.ts';
 import { handleGenerateRetryConfig } from './handler.ts';
 import { ignoredRetryArguments } from './ignored.ts';
 import { RETRY_INPUT_RULES } from './input-rules.ts';
@@ -11,10 +12,10 @@ export const generateRetryConfigTool = defineTool({
   name: 'generate_retry_config',
   title: 'Generate retry settings',
   description:
-    'Writes a retry policy (exponential backoff, jitter, deadline, budget) for gRPC, Envoy, Istio, AWS SDKs, ' +
-    'Resilience4j, Polly, Tenacity and others, and computes its load and success rate.',
+    'Writes a retry policy (exponential backoff, jitter, deadline, budget) for gRPC, Envoy, Istio, AWS, ' +
+    'Resilience4j, Polly, Tenacity and others.',
   useWhen: 'reviewing retries, timeouts or hedging, or after a retry storm or thundering herd',
-  notFor: 'election timeouts, or testing the code (test_service)',
+  notFor: 'election timeouts, or testing code (test_service)',
   input: retryRequestSchema,
   output: retryReportSchema,
   briefKeeps: [
@@ -22,9 +23,11 @@ export const generateRetryConfigTool = defineTool({
     'policy?',
     'configs?',
     'warnings?',
-    'idempotency.required',
-    'success_probability',
-    'amplification',
+    'idempotency?.required',
+    'success_probability?',
+    'amplification?',
+    'chain?',
+    'recommended?.layers',
   ],
   diagram: chartsField('Retries and load'),
   examples: [
@@ -39,6 +42,18 @@ export const generateRetryConfigTool = defineTool({
         targets: ['grpc', 'envoy'],
       },
     },
+    {
+      title: 'A client that retries through Envoy, during a failover of 10 s',
+      input: {
+        operation: 'GET /stock',
+        outage_ms: 10_000,
+        outage_errors: ['connect_failure'],
+        layers: [
+          { name: 'app', max_attempts: 3, initial_delay_ms: 1000, jitter_mode: 'none', retry_on: ['unavailable'] },
+          { target: 'envoy', max_attempts: 3, initial_delay_ms: 25, retry_on: ['connect_failure'] },
+        ],
+      },
+    },
     { title: 'The default policy and its problems under load', input: {} },
     {
       title: 'A maximum delay below the initial delay',
@@ -50,7 +65,9 @@ export const generateRetryConfigTool = defineTool({
   clampedArguments: ['clients', 'utilization'],
   translateArguments: translateTargetNames,
   inputRules: RETRY_INPUT_RULES,
-  run: (request, { providedArguments }) => handleGenerateRetryConfig(request, providedArguments),
-  ignored: ignoredRetryArguments,
-  brief: briefReport,
+  run: (request, { providedArguments }) =>
+    isChain(request) ? handleChain(request, providedArguments) : handleGenerateRetryConfig(request, providedArguments),
+  ignored: (request) => (isChain(request) ? ignoredChainArguments(request) : ignoredRetryArguments(request)),
+  brief: (report, request) =>
+    isChain(request) ? briefChainReport(report) : briefReport(report as Parameters<typeof briefReport>[0], request),
 });

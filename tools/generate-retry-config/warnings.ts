@@ -4,6 +4,7 @@ import { lintPolicy, type PolicyWarning } from '../../src/engines/retry/lint-pol
 import { defined } from '../../src/kernel/defined.ts';
 import type { PolicyAnalysis } from './finding.ts';
 import { canSpread, isOverloaded, multipliesLayers } from './load-findings.ts';
+import { otherAttempts } from './request.ts';
 import type { TargetConfig } from './target-configs.ts';
 import { falseTimeoutRate, isDeadlineShort } from './timing-findings.ts';
 
@@ -35,7 +36,7 @@ function lint(analysis: PolicyAnalysis): PolicyWarning[] {
   const context = {
     ...behavior.most,
     isRepeatable: isRepeatable || hasKey,
-    layers: request.layers,
+    layers: otherAttempts(request),
     ...defined({ latency }),
   };
   return lintPolicy(context).filter(({ rule }) => isMoot[rule]?.() !== true);

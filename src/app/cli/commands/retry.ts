@@ -35,6 +35,7 @@ const FIELDS = {
 
 interface RetryFlags extends FieldFlags<typeof FIELDS> {
   readonly target: readonly string[];
+  readonly layer: readonly string[];
   readonly retries?: string;
   readonly out?: string;
   readonly html?: string;
@@ -50,6 +51,10 @@ const EXAMPLES: Examples = [
   ],
   ['quorate retry "GET /stock" --max-attempts 3 --layers 3,3', 'check a policy behind two other layers that retry'],
   ['quorate retry "GET /stock" --target got --outage-ms 30s', 'keep retrying through a failover of 30 s'],
+  [
+    'quorate retry "GET /stock" --outage-ms 10s --layer "got max_attempts=3" --layer "envoy max_attempts=3"',
+    'check a client and its proxy as one chain',
+  ],
   ["quorate retry --target '?'", 'list the targets'],
 ];
 
@@ -84,6 +89,12 @@ export function addRetryCommand(program: Command, cli: CommandContext): void {
     .option('--outage-ms <ms>', 'size the retries so that a call outlasts an outage of this length')
     .option('--retry-budget <ratio>', 'retries per success, e.g. 0.1')
     .option('--layers <attempts,...>', 'attempts of each other layer that retries, e.g. 3,3', repeatable, [])
+    .addOption(
+      new Option('--layer <fields>', 'or one policy of the whole chain, the caller first, e.g. "envoy max_attempts=3"')
+        .argParser(repeatable)
+        .default([])
+        .conflicts('layers'),
+    )
     .option('--failure-rate <p>', 'probability that an attempt fails, e.g. 0.05')
     .option('-o, --out <folder>', 'write the configuration of each target to a file in this folder')
     .option('--html <file>', 'write the charts of load and recovery as an HTML page')
@@ -114,6 +125,7 @@ async function generate(cli: CommandContext, operands: readonly string[], flags:
       maxAttempts: flags.maxAttempts ?? attemptsOf(flags.retries),
       target: [...targets, ...flags.target],
     }),
+    ...flags.layer.flatMap(layerAssignments),
     ...operands.filter(isAssignment),
   ];
   const files = pictureFiles(tool, flags);
@@ -127,6 +139,17 @@ async function generate(cli: CommandContext, operands: readonly string[], flags:
       return out === undefined ? rest : writeToFolder(out, rest, cli);
     },
   });
+}
+
+/** A word without `=` is the target. A duration may have a unit. */
+function layerAssignments(fields: string, index: number): string[] {
+  return fields
+    .trim()
+    .split(/\s+/)
+    .flatMap((word) => {
+      const [, field = 'target', value = word] = /^([^=]+)=(.*)$/.exec(word) ?? [];
+      return fieldAssignments({ value: `layers[${index}].${field}` }, { value });
+    });
 }
 
 function isFile(path: string): boolean {

@@ -87,8 +87,10 @@ export function readValue(text: string, schema: JsonSchema | undefined): unknown
 
 /** A list of numbers needs no brackets: `layers=3,3`. */
 function isNumberList(text: string, schema: JsonSchema | undefined): boolean {
-  const type = (schema?.items as JsonSchema | undefined)?.type;
-  return (type === 'integer' || type === 'number') && text.split(',').every((item) => /^\d+(?:\.\d+)?$/.test(item));
+  const items = schema?.items as JsonSchema | undefined;
+  const forms = [items, ...((items?.anyOf ?? []) as readonly JsonSchema[])];
+  const hasNumbers = forms.some((form) => form?.type === 'integer' || form?.type === 'number');
+  return hasNumbers && text.split(',').every((item) => /^\d+(?:\.\d+)?$/.test(item));
 }
 
 function splitAssignment(assignment: string): { readonly path: readonly string[]; readonly text: string } {

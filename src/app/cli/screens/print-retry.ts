@@ -23,17 +23,18 @@ export async function printRetryResult(
 ): Promise<void> {
   const { out, err, environment } = cli.terminal;
   const [config, ...others] = (report.configs ?? []) as RetryReport['configs'];
+  const isChain = report.chain !== undefined;
   const toStandardError = { ...cli, terminal: { ...cli.terminal, out: err } };
   if (isWithheld(input, report)) return printResult(toStandardError, tool, input, report);
   const writesFiles = cli.runningCommand().opts().out !== undefined;
-  if (config !== undefined && others.length === 0 && !writesFiles) {
+  if (config !== undefined && others.length === 0 && !writesFiles && !isChain) {
     const { content, ...description } = config;
     out.write(`${content.trimEnd()}\n`);
     err.write('\n');
     return printResult(toStandardError, tool, input, { ...report, configs: [description] });
   }
   await printResult(cli, tool, input, report);
-  if (out.isTerminal || writesFiles) return;
+  if (out.isTerminal || writesFiles || (isChain && config === undefined)) return;
   const remedy =
     config === undefined ? 'Name one library or proxy with --target.' : 'Add --out settings for a file per target.';
   const notice = `Standard output has a report, not a configuration file. ${remedy}`;

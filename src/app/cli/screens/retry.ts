@@ -1,9 +1,37 @@
 /** The overview of `quorate retry`: the configurations or the policy, one list of warnings, and the main figures. */
-import type { RetryReport } from '../../../../tools/generate-retry-config/schema.ts';
+import type { ChainReport, RetryReport } from '../../../../tools/generate-retry-config/schema.ts';
 import { capitalize } from '../../../kernel/format.ts';
 import type { ToolResult } from '../../../runtime/registry/define-tool.ts';
 
-export function retryOverview(brief: ToolResult, { configs, warnings, amplification }: RetryReport): ToolResult {
+export function retryOverview(brief: ToolResult, report: RetryReport): ToolResult {
+  return report.chain === undefined ? policyOverview(brief, report) : chainOverview(brief, report);
+}
+
+function chainOverview({ summary, verdict, assumptions }: ToolResult, report: ChainReport): ToolResult {
+  const { chain = [], recommended, configs } = report;
+  const range = ({ min, max }: { min: number; max: number }): string => (min === max ? `${min}` : `${min}–${max}`);
+  const fields = (layer: object): string =>
+    Object.entries(layer)
+      .map(([name, value]) => `${name}=${String(value)}`)
+      .join(' ');
+  return {
+    summary,
+    verdict,
+    'the given chain': chain.map(({ error, success_rate, call_ms, attempts, executions }) => ({
+      error,
+      success_rate,
+      call_ms: call_ms === undefined ? 'forever' : range(call_ms),
+      attempts: range(attempts),
+      executions,
+    })),
+    'recommended layers': recommended?.layers.map(fields),
+    configs: configs.map(({ layer, content }) => ({ layer, content })),
+    warnings: configs.flatMap(({ layer, warnings }) => warnings.map((warning) => `${layer}: ${warning}`)),
+    assumptions,
+  };
+}
+
+function policyOverview(brief: ToolResult, { configs, warnings, amplification }: RetryReport): ToolResult {
   const {
     summary,
     verdict,

@@ -9,7 +9,7 @@ import type { RetryPolicy } from '../policy.ts';
 import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
-import { PROXY_CONDITIONS, proxyBudget, proxySafety } from './proxy-retry-on.ts';
+import { ENVOY_RESPONSES, PROXY_CONDITIONS, proxyBudget, proxySafety } from './proxy-retry-on.ts';
 import { type RouteMatch, routeScope, unrestrictedScope, yamlPath } from './scope.ts';
 import { defineTarget } from './target.ts';
 
@@ -29,6 +29,7 @@ export const ENVOY = defineTarget(
     format: 'yaml',
     waitsRelease: 'Envoy 1.40',
     validatedBy: 'Envoy 1.40, run against failing servers',
+    proxy: ENVOY_RESPONSES,
   },
   (policy, { name }) => {
     const { scope, match } = routeScope(name);

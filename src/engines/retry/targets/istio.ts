@@ -11,7 +11,7 @@ import type { RetryBudget } from '../policy.ts';
 import { seconds } from './durations.ts';
 import { effectiveErrors, namesOf } from './error-names.ts';
 import { statusCodes } from './http-errors.ts';
-import { PROXY_CONDITIONS, proxyBudget, proxySafety } from './proxy-retry-on.ts';
+import { ENVOY_RESPONSES, PROXY_CONDITIONS, proxyBudget, proxySafety } from './proxy-retry-on.ts';
 import { HOST, nameOrPlaceholder, resourceName } from './resource-name.ts';
 import { type RouteMatch, routeScope, yamlPath } from './scope.ts';
 import { defineTarget } from './target.ts';
@@ -27,6 +27,7 @@ export const ISTIO = defineTarget(
     waitsRelease: 'Istio 1.32',
     validatedBy: "Istio 1.32's protobuf definitions",
     requiresIntegerMs: true,
+    proxy: ENVOY_RESPONSES,
   },
   (policy, { name }) => {
     const { maxAttempts, initialDelayMs, attemptTimeoutMs, retryOn } = policy;

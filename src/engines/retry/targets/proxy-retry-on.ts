@@ -3,6 +3,17 @@ import { grpcPathOf, httpMethodOf } from '../operation-name.ts';
 import type { RetryPolicy } from '../policy.ts';
 import type { ErrorNames } from './error-names.ts';
 import { EXHAUSTED_BEFORE_EFFECT } from './grpc.ts';
+import type { ProxyResponses } from './target.ts';
+
+export const ENVOY_RESPONSES: ProxyResponses = {
+  responses: { connect_failure: 'unavailable', connection_reset: 'unavailable', timeout: 'server_error' },
+  source: {
+    text: 'Envoy answers 503 after a refused or reset connection, and 504 after a timeout. It stops when its client disconnects.',
+    url: 'https://www.envoyproxy.io/docs/envoy/latest/configuration/http/http_conn_man/response_code_details',
+    versions: '1.40',
+    verified: 'executed',
+  },
+};
 
 /** `reset` covers any attempt without a response, so connection resets and timeouts are indistinguishable. */
 export const PROXY_CONDITIONS: ErrorNames = {

@@ -6,6 +6,7 @@
 
 import { present } from '../../../kernel/answer.ts';
 import { defined } from '../../../kernel/defined.ts';
+import type { Fact } from '../../../kernel/fact.ts';
 import { formatList } from '../../../kernel/format.ts';
 import { spellText } from '../../../kernel/text.ts';
 import {
@@ -58,6 +59,16 @@ export interface TargetDescription {
   readonly builtInRetries?: BuiltInRetries;
   /** The meaning of 0 in the target's own setting for the attempts. */
   readonly zeroAttempts?: 'unlimited' | 'no retries';
+  /** Set for a reverse proxy, which also cancels a request when its client disconnects. */
+  readonly proxy?: ProxyResponses;
+}
+
+export interface ProxyResponses {
+  /** The error that the client sees if the last attempt got no response. */
+  readonly responses: Readonly<Partial<Record<RetryableError, RetryableError>>>;
+  readonly source: Fact;
+  /** A clause. Unless it is true, the proxy makes fewer attempts than its settings allow. */
+  readonly premise?: string;
 }
 
 export interface EmittedConfig
@@ -89,6 +100,7 @@ export interface EmittedConfig
   readonly defaultMaxDelayMs: number | undefined;
   readonly hasRetryBudget: boolean;
   readonly hasDeadline: boolean;
+  readonly deadlineLetsAttemptsHang: boolean;
   readonly hedges: boolean;
   /** The warnings that change the answer. */
   readonly caveats: readonly string[];
@@ -170,6 +182,7 @@ export function defineTarget(
         defaultMaxDelayMs: behavior.defaultMaxDelayMs,
         hasRetryBudget: behavior.hasDefaultBudget ?? (safe.retryBudget !== undefined && limits.includes('retryBudget')),
         hasDeadline: limits.includes('deadlineMs'),
+        deadlineLetsAttemptsHang: behavior.deadlineLetsAttemptsHang ?? false,
         hedges: safe.hedgeAfterMs !== undefined && limits.includes('hedgeAfterMs'),
         caveats,
         safeOnlyIf,

@@ -1,0 +1,224 @@
+/** Words the judgment of a chain: its problems first, then the outage, the user's wait, the load and duplicates. */
+
+import type { Layer } from '../../../src/engines/retry/chain.ts';
+import type { ChainOutcome } from '../../../src/engines/retry/chain-outcome.ts';
+import type { RetryableError } from '../../../src/engines/retry/policy.ts';
+import { type Answer, present } from '../../../src/kernel/answer.ts';
+import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts';
+import { arg, joinText, type Text, text } from '../../../src/kernel/text.ts';
+import { LATE_MS, needsKey } from '../key-window.ts';
+import { lostWriteNotes } from '../outage-errors.ts';
+import { listErrors } from '../overview.ts';
+import { formatTime } from '../time-format.ts';
+import { layerConditions, modelDetails } from './assumptions.ts';
+import { type ChainProblem, type Judgment, mayRepeat } from './judge.ts';
+
+/** Each predicate follows "the server". */
+const FAULTS: Readonly<Partial<Record<RetryableError, string>>> = {
+  connect_failure: 'refuses connections',
+  connection_reset: 'resets connections',
+  timeout: 'hangs',
+  unavailable: 'answers that it is unavailable',
+  server_error: 'answers with a server error',
+};
+
+const PROBLEM_TEXTS: Readonly<Record<ChainProblem, (judgment: Judgment) => Text>> = {
+  duplicates: (judgment) => `The chain can apply this non-idempotent operation twice. ${describeRepeat(judgment)}`,
+  short_dedup_window: ({ request, lastRepeatMs }) =>
+    `The chain can apply the operation twice. The server keeps a key for ${formatTime(1000 * (request.dedup_window_seconds ?? 0))}, but a retry can arrive ${formatTime(lastRepeatMs + LATE_MS)} after the first attempt.`,
+  slow_attempts: ({ request }) =>
+    `The chain times out too early. Even without an outage, a call with the p99 latency of ${formatTime(request.latency_ms?.[1] ?? 0)} fails.`,
+  missed_outage: describeMiss,
+  abandoned_retries: describeAbandonment,
+  multiplied_layers: describeMultiplication,
+};
+
+export function chainAnswer(given: Judgment, recommended: Judgment | undefined): Answer {
+  const { problems, request } = given;
+  const unless = (problem: ChainProblem, describe: (judgment: Judgment) => Text): Text =>
+    problems.includes(problem) ? '' : describe(given);
+  return {
+    outcome: joinText([
+      ...problems.map((problem) => PROBLEM_TEXTS[problem](given)),
+      problems.includes('slow_attempts') ? '' : unless('missed_outage', describePersistence),
+      problems.length === 0 ? describeDelay(given) : '',
+      describeWait(given),
+      unless('multiplied_layers', describeLoad),
+      problems.includes('short_dedup_window') ? '' : unless('duplicates', describeDuplicates),
+    ]),
+    remedy: problems.length === 0 ? undefined : remedyOf(given, recommended),
+    conditions: [...lostWriteNotes({ request }), ...layerConditions(given)],
+    details: modelDetails(given),
+  };
+}
+
+export function retryingNames({ layers }: Judgment): string[] {
+  return layers.filter(({ model }) => model.attempts > 1).map(({ name }) => name);
+}
+
+function faultsOf(outcomes: readonly ChainOutcome[]): string {
+  return `the server ${formatList(
+    outcomes.map(({ outage }) => FAULTS[outage.error] ?? ''),
+    'or',
+  )}`;
+}
+
+function worst(outcomes: readonly ChainOutcome[], figure: (outcome: ChainOutcome) => number): ChainOutcome {
+  return outcomes.reduce((most, each) => (figure(each) > figure(most) ? each : most));
+}
+
+function namesOf({ layers }: Judgment, indices: readonly number[]): string {
+  return formatList(indices.map((index) => layers[index]?.name ?? ''));
+}
+
+function describeMiss({ request, layers, missed }: Judgment): Text {
+  const outcome = worst(missed, ({ successRate }) => -successRate);
+  const { successRate, samples, failed } = outcome;
+  const opening = `The chain ${successRate === 0 ? 'does not' : 'can fail to'} outlast an outage of ${formatTime(request.outage_ms ?? 0)}.`;
+  const share = samples === 0 ? 'a call fails' : `${shareOf(1 - successRate, samples)} fail`;
+  if (failed?.failure === undefined || failed.endMs === Infinity)
+    return `${opening} If ${faultsOf([outcome])}, no timeout ends the call.`;
+  const { cause, error } = failed.failure;
+  const reason = {
+    attempts:
+      layers[0]?.model.attempts === 1 ? `gets ${listErrors([error])} and makes no retry` : 'runs out of attempts',
+    deadline: 'reaches its deadline',
+    unretried_error: `does not retry after ${listErrors([error])}`,
+  }[cause];
+  const time = failed.endMs === 0 ? 'at once' : `after ${formatTime(failed.endMs)}`;
+  const detail = samples === 0 ? ` ${time}, because` : `. The earliest failure comes ${time}, because`;
+  return `${opening} If ${faultsOf([outcome])}, ${share}${detail} ${layers[0]?.name} ${reason}.`;
+}
+
+function shareOf(fraction: number, samples: number): string {
+  return `${fraction === 1 ? 'all' : `${Math.round(fraction * samples)} of`} ${formatNumber(samples)} simulated calls`;
+}
+
+/** For a chain without the problem `missed_outage`. */
+function describePersistence({ request, outcomes, missed }: Judgment): Text {
+  if (request.outage_ms === undefined) return describeOutlasted(outcomes);
+  const passed = outcomes.filter((outcome) => !missed.includes(outcome));
+  const { samples, successRate } = worst(passed, (each) => each.samples - each.successRate);
+  const share = samples === 0 ? '' : ` in ${shareOf(successRate, samples)}`;
+  const named = request.outage_errors === undefined ? '' : ` when ${faultsOf(passed)}`;
+  const isUncertain = passed.some(({ failed }) => failed !== undefined);
+  return joinText([
+    `The chain outlasts an outage of ${formatTime(request.outage_ms)}${share}${missed.length > 0 ? `, unless ${faultsOf(missed)}` : named}.`,
+    isUncertain ? 'With unlucky jitter, a call can still fail.' : '',
+  ]);
+}
+
+/** The last attempt shows which outage a chain outlasts, unless a channel must reconnect first. */
+function describeOutlasted(endless: readonly ChainOutcome[]): Text {
+  const known = endless.filter(({ outage }) => outage.reconnection === undefined);
+  const groups = Map.groupBy(known, ({ lastAwaitedMs: { min } }) =>
+    min === 0 ? 'can fail in any outage' : `outlasts an outage of ${formatTime(min)}`,
+  );
+  return joinText([
+    ...[...groups].map(([predicate, group]) => `The chain ${predicate} if ${faultsOf(group)}.`),
+    known.length < endless.length ? text`To judge refused connections, set ${arg('outage_ms')}.` : '',
+  ]);
+}
+
+function describeWait({ outcomes }: Judgment): Text {
+  const hanging = outcomes.filter(({ durationMs }) => durationMs.max === Infinity);
+  const ending = outcomes.filter((outcome) => !hanging.includes(outcome));
+  if (ending.length === 0) return 'The user can wait forever.';
+  const longestMs = Math.max(...ending.map(({ durationMs }) => durationMs.max));
+  const wait = longestMs === 0 ? 'The user gets the error at once' : `The user waits up to ${formatTime(longestMs)}`;
+  return `${wait}${hanging.length === 0 ? '' : `, or ${longestMs === 0 ? 'waits ' : ''}forever if ${faultsOf(hanging)}`}.`;
+}
+
+function describeDelay({ request, outcomes, missed }: Judgment): Text {
+  const passed = outcomes.filter((outcome) => !missed.includes(outcome));
+  if (request.outage_ms === undefined || passed.length === 0) return '';
+  return `After any outage up to that length, the next attempt starts within ${longestDelay(passed)} of the recovery.`;
+}
+
+function longestDelay(outcomes: readonly ChainOutcome[]): string {
+  return formatTime(Math.max(...outcomes.map(({ recoveryDelayMs }) => recoveryDelayMs)));
+}
+
+function mostAttempts(outcomes: readonly ChainOutcome[]): number {
+  return Math.max(...outcomes.map(({ attempts }) => attempts.max));
+}
+
+function describeLoad({ outcomes, endless }: Judgment): string {
+  const [during, atMost] = [mostAttempts(outcomes), mostAttempts(endless)];
+  const longer = atMost > during ? `, or ${atMost} in a longer outage` : '';
+  return `One call causes up to ${plural(during, 'attempt')} at the server${longer}.`;
+}
+
+function describeMultiplication(judgment: Judgment): Text {
+  const { retryingLayers } = worst(judgment.endless, (each) => each.retryingLayers.length);
+  return `The retries of ${namesOf(judgment, retryingLayers)} multiply, which can overload the server. ${describeLoad(judgment)}`;
+}
+
+function describeAbandonment(judgment: Judgment): Text {
+  const outcome = worst(judgment.endless, ({ abandoned }) => abandoned?.attempts ?? 0);
+  const { layer = 0, attempts = 0 } = outcome.abandoned ?? {};
+  return `The retries of ${namesOf(judgment, [layer])} continue after its caller has given up. If ${faultsOf([outcome])} for long enough, nobody waits for up to ${plural(attempts, 'attempt')} of a call.`;
+}
+
+function describeRepeat({ repeated }: Judgment): string {
+  if (repeated === undefined) return '';
+  const { error, lengthMs } = repeated.outage;
+  const cause =
+    lengthMs === 0
+      ? 'the server is slower than a timeout'
+      : `${faultsOf([repeated])}${error === 'connect_failure' ? ` for ${formatTime(lengthMs)}` : ''}`;
+  return `If ${cause}, it receives the request up to ${repeated.executions} times.`;
+}
+
+function describeDuplicates(judgment: Judgment): Text {
+  const { request, repeated, lastRepeatMs } = judgment;
+  if (!needsKey(request)) return '';
+  if (repeated === undefined) return 'No simulated failure makes the server receive the request twice.';
+  const window = `kept for at least ${Math.ceil((lastRepeatMs + LATE_MS) / 1000)} s`;
+  return request.dedup_window_seconds === undefined
+    ? `${describeRepeat(judgment)} The operation must therefore be idempotent, or have a key that is ${window}.`
+    : `${describeRepeat(judgment)} Every layer must therefore send the same idempotency key, which must be ${window}.`;
+}
+
+/** A longer timeout changes how long the user can wait, so the caller must know of it. */
+function describeTimeouts(before: Judgment['layers'], { layers }: Judgment): Text {
+  const limitMs = ({ attemptTimeoutMs, deadlineMs }: Layer): number => Math.min(attemptTimeoutMs, deadlineMs);
+  const raised = layers
+    .filter(({ model }, index) => model.attempts === 1 && limitMs(model) > limitMs(before[index]?.model ?? model))
+    .map(({ name, model }) => `${name} to ${formatTime(limitMs(model))}`);
+  return raised.length === 0 ? '' : `They raise the timeout of ${formatList(raised)}.`;
+}
+
+function describeNoSettings({ request, problems }: Judgment, setKey: Text): Text {
+  if (problems.includes('slow_attempts')) return text`Raise the timeouts in ${arg('layers')} above that latency.`;
+  if (!mayRepeat(request))
+    return text`quorate found no layer that can both wait that long and tell a refused connection from a request that took effect. To retry more errors, ${setKey}.`;
+  const window = request.dedup_window_seconds === undefined ? '' : text`, or raise ${arg('dedup_window_seconds')}`;
+  return text`quorate found no layer that can do all the retries. Give one of the ${arg('layers')} an attempt timeout and a target that can wait${window}.`;
+}
+
+function remedyOf(given: Judgment, recommended: Judgment | undefined): Text {
+  const { request, layers } = given;
+  const key = text`set ${arg('idempotent', true)} if the operation is safe to repeat or has an idempotency key`;
+  if (recommended === undefined) return text`No settings are returned. ${describeNoSettings(given, key)}`;
+  const names = retryingNames(recommended);
+  const advice = `${names.length === 0 ? 'Retry in no layer' : `Retry only in ${formatList(names)}`}, with the recommended settings for every layer.`;
+  if (request.outage_ms === undefined) return joinText([advice, describeTimeouts(layers, recommended)]);
+  const passed = recommended.outcomes.filter((outcome) => !recommended.missed.includes(outcome));
+  const isNarrowed =
+    !mayRepeat(request) && request.outage_errors?.some((error) => error !== 'connect_failure') !== false;
+  const limit = isNarrowed
+    ? `, but only if ${faultsOf(passed)}`
+    : recommended.missed.length > 0
+      ? `, unless ${faultsOf(recommended.missed)}`
+      : '';
+  return joinText(
+    present([
+      advice,
+      describeTimeouts(layers, recommended),
+      `A call then outlasts the outage with up to ${plural(mostAttempts(passed), 'attempt')}${limit}.`,
+      `The next attempt starts within ${longestDelay(passed)} of the recovery.`,
+      isNarrowed ? text`To outlast the other errors, ${key}.` : undefined,
+    ]),
+  );
+}
