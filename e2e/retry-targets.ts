@@ -11,6 +11,7 @@ import type { EmittedConfig } from '../src/engines/retry/targets/target.ts';
 import type { ClientUnderTest } from '../tools/generate-retry-config/testdata/beside-defaults.ts';
 import { type Check, expectThat } from './check.ts';
 import { GO_COMMAND, javaCommand, pythonCommand, runExternalProject } from './external-project.ts';
+import { checkChains } from './retry-targets/chains.ts';
 import { compareWithDefaults, goClients, rustClients } from './retry-targets/compiled-clients.ts';
 import { validateGatewayRules } from './retry-targets/gateway-crd.ts';
 import { GRPC_AND_NGINX_PAYERS, NODE_PAYERS, PYTHON_PAYERS } from './retry-targets/paying-clients.ts';
@@ -102,6 +103,7 @@ export function retryTargetChecks(scratch: string): readonly Check[] {
   const proxies: readonly Check[] = [
     { name: 'retries: envoy', run: () => tryEnvoy(scratch) },
     { name: 'retries: nginx', run: () => tryNginx() },
+    { name: 'chains: a client, a proxy and a server that fails over', run: () => checkChains(scratch) },
     { name: 'retries: Gateway API CRD', run: () => validateGatewayRules(scratch) },
     { name: 'retries: Go beside the defaults', run: async () => compareWithDefaults(await goClients(scratch)) },
     { name: 'retries: Rust beside the defaults', run: () => compareWithDefaults(rustClients(scratch)) },

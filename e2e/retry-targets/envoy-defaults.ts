@@ -96,7 +96,7 @@ async function observe(
       for (const method of methods)
         await axios({ method, url: `http://localhost/${path}`, socketPath, timeout }).catch(() => undefined);
   };
-  await withEnvoy(settings, addresses, scratch, send, hasOwnRoute).finally(stop);
+  await withEnvoy(settings, addresses, scratch, send, { hasOwnRoute }).finally(stop);
   return outcomes;
 }
 
@@ -134,21 +134,24 @@ export async function checkEnvoyRoutes(scratch: string): Promise<string> {
   return `envoy retries only the named path, and ${calls} concurrent calls outlast the outage`;
 }
 
-async function withEnvoy(
+interface EnvoyOptions {
+  readonly hasOwnRoute?: boolean | undefined;
+  /** Envoy also listens there. */
+  readonly port?: number;
+}
+
+export async function withEnvoy(
   settings: string,
   addresses: readonly string[],
   scratch: string,
   send: (socketPath: string) => Promise<unknown>,
-  hasOwnRoute = false,
+  options: EnvoyOptions = {},
 ): Promise<void> {
   const folder = mkdtempSync(join(scratch, 'envoy-'));
   const socketPath = join(folder, 'listen');
-  writeFileSync(
-    join(folder, 'envoy.json'),
-    JSON.stringify(configuration(settings, socketPath, addresses, hasOwnRoute)),
-  );
-  const options = ['-c', 'envoy.json', '--concurrency', '1', '--log-level', 'error', '--use-dynamic-base-id'];
-  const envoy = spawn('envoy', options, { cwd: folder, stdio: 'inherit' });
+  writeFileSync(join(folder, 'envoy.json'), JSON.stringify(configuration(settings, socketPath, addresses, options)));
+  const flags = ['-c', 'envoy.json', '--concurrency', '1', '--log-level', 'error', '--use-dynamic-base-id'];
+  const envoy = spawn('envoy', flags, { cwd: folder, stdio: 'inherit' });
   const exit = once(envoy, 'close');
   try {
     expectThat(await isListening(socketPath, () => envoy.exitCode !== null), `envoy did not start with:\n${settings}`);
@@ -163,7 +166,7 @@ function configuration(
   settings: string,
   socketPath: string,
   addresses: readonly string[],
-  hasOwnRoute: boolean,
+  { hasOwnRoute, port }: EnvoyOptions,
 ): object {
   const [route, cluster, match] = parseAllDocuments(settings).map((document) => document.toJS() as object);
   const file = parse(envoyQuestionFile());
@@ -178,5 +181,8 @@ function configuration(
     return { endpoint: { address: { socket_address: { address, port_value: Number(port) } } } };
   });
   Object.assign(orders, cluster);
+  const address = { socket_address: { address: '127.0.0.1', port_value: port } };
+  // The socket comes last, so that the port is open when the socket answers.
+  if (port !== undefined) file.static_resources.listeners.unshift({ ...listener, address });
   return file;
 }

@@ -80,6 +80,14 @@ export const callThroughNginx: HttpClient = (settings, address, calls) =>
 export async function callUpstream(settings: string, addresses: readonly string[], calls: readonly Call[], inherited = ''): Promise<void> {
   const copy = /^# Required: .* add a copy: (.*)/m.exec(settings)?.[1] ?? '';
   const servers = [...addresses.map((address) => `server ${address};`), ...addresses.map((address) => copy.replace('ADDRESS', address))];
+  await withNginx(settings, servers, inherited, async (socketPath) => {
+    for (const [method, path] of calls)
+      await axios({ method, url: `http://localhost${path}`, socketPath, validateStatus: null });
+  });
+}
+
+/** `error.log` is next to the socket. */
+export async function withNginx(settings: string, servers: readonly string[], inherited: string, send: (socketPath: string) => Promise<unknown>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   const socketPath = join(folder, 'listen');
   writeFileSync(
@@ -97,8 +105,7 @@ http {
   try {
     // NGINX writes its process id after it starts to listen.
     while (nginx.exitCode === null && !existsSync(join(folder, 'nginx.pid'))) await sleep(20);
-    for (const [method, path] of calls)
-      await axios({ method, url: `http://localhost${path}`, socketPath, validateStatus: null });
+    await send(socketPath);
   } finally {
     nginx.kill('SIGKILL');
     await exit;
