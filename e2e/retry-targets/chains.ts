@@ -39,7 +39,7 @@ interface Observation {
 
 const { resultOf } = toolCaller<ChainReport>('generate_retry_config');
 
-export function predict({ error, outageMs, layers }: ChainCase): Promise<ChainReport> {
+function predict({ error, outageMs, layers }: ChainCase): Promise<ChainReport> {
   return resultOf({ operation: OPERATION, outage_ms: outageMs, outage_errors: [error], layers });
 }
 

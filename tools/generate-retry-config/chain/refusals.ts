@@ -2,6 +2,7 @@
 
 import { CHAIN_ATTEMPTS_MAX } from '../../../src/engines/retry/chain-outcome.ts';
 import { layeredAttempts } from '../../../src/engines/retry/load.ts';
+import { ATTEMPTS_MAX } from '../../../src/engines/retry/policy.ts';
 import { closestName } from '../../../src/kernel/closest-name.ts';
 import { attempt, fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, formatNumber } from '../../../src/kernel/format.ts';
@@ -25,10 +26,9 @@ export function readValidLayers(request: RetryRequest, providedArguments: readon
   const own = given.filter(([name]) => OWN_POLICY.includes(name) && (name !== 'targets' || request.targets.length > 0));
   refuseUnorderedLayers(request, own, suggest);
   const policies = layerPolicies(request);
+  refuseLargeChain(policies, suggest);
   for (const index of policies.keys()) refuseInvalidLayer(request, policies, index, suggest);
-  const layers = readLayers(request, policies);
-  refuseLargeChain(layers, suggest);
-  return layers;
+  return readLayers(request, policies);
 }
 
 function refuseUnorderedLayers(request: RetryRequest, own: readonly [string, unknown][], suggest: Suggest): void {
@@ -101,8 +101,8 @@ function refuseInvalidLayer(
     refuse('target', 'the queue or the backoff of this target is not modeled in a chain', 'another target, or none');
 }
 
-function refuseLargeChain(layers: readonly ChainLayer[], suggest: Suggest): void {
-  const factors = layers.map(({ model }) => model.attempts);
+function refuseLargeChain(layers: readonly LayerRequest[], suggest: Suggest): void {
+  const factors = layers.map(({ max_attempts: attempts }) => (attempts < 0 ? ATTEMPTS_MAX : attempts));
   if (layeredAttempts(factors) <= CHAIN_ATTEMPTS_MAX) return;
   const most = factors.indexOf(Math.max(...factors));
   fail('input/invalid', {
@@ -112,7 +112,7 @@ function refuseLargeChain(layers: readonly ChainLayer[], suggest: Suggest): void
     expected: `at most ${formatNumber(CHAIN_ATTEMPTS_MAX)} attempts per call`,
     ...suggest(
       'With retries in one layer only',
-      layers.map(({ given }, index) => (index === most ? given : { ...given, max_attempts: 1 })),
+      layers.map((layer, index) => (index === most ? layer : { ...layer, max_attempts: 1 })),
     ),
   });
 }

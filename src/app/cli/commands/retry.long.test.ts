@@ -19,6 +19,11 @@ test.each([
   ['envoy "GET /a?b=c" --target grpc', 'operation="GET /a?b=c" targets=envoy,grpc', 0],
   ['--retries 2 --deadline-ms 1.5s --layers 3,2', 'max_attempts=3 deadline_ms=1500 layers=[3,2]', 1],
   ['--no-idempotent --retry-on timeout --retry-on unavailable', 'idempotent=false retry_on=timeout,unavailable', 1],
+  [
+    '--layer "got max_attempts=2 attempt_timeout_ms=2s retry_on=503,504" --layer "name=sidecar max_attempts=1"',
+    `'layers=[{"target":"got","max_attempts":2,"attempt_timeout_ms":2000,"retry_on":[503,504]},{"name":"sidecar","max_attempts":1}]'`,
+    0,
+  ],
   ['--outage-ms 30s', 'outage_ms=30000', 1],
   ['--outage-ms 30s --idempotent', 'outage_ms=30000 idempotent=true', 0],
   ['--idempotent hedge_after_ms=50', 'idempotent=true hedge_after_ms=50', 0],
@@ -38,6 +43,12 @@ test.each(FILE_TARGETS)('standard output is only the $format of $name', async ({
   if (format === 'json') expect(JSON.parse(out)).toBeTypeOf('object');
   else expect(parseAllDocuments(out).flatMap(({ errors }) => errors)).toEqual([]);
   for (const warning of configs[0]?.warnings ?? []) expect(unwrapped(err)).toContain(warning);
+});
+
+test('the report on a chain has the settings of its only target, and does not pass for a configuration', async () => {
+  const { out, err, exitCode } = await quorate('retry "GET /a" --layer max_attempts=2 --layer "envoy max_attempts=2"');
+  expect(unwrapped(out)).toMatch(/^The retries of layer 1 and envoy multiply.*Recommended layers.*num_retries: 1/);
+  expect([exitCode, err]).toEqual([1, expect.stringContaining('not a configuration file')]);
 });
 
 test('--detailed adds to the report, and leaves the configuration as it is', async () => {
