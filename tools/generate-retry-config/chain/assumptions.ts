@@ -2,13 +2,13 @@
 
 import { ATTEMPTS_MAX } from '../../../src/engines/retry/policy.ts';
 import { minor, type Note, present } from '../../../src/kernel/answer.ts';
-import { formatList } from '../../../src/kernel/format.ts';
-import { arg, listText, type Text, text } from '../../../src/kernel/text.ts';
+import { formatList, plural } from '../../../src/kernel/format.ts';
+import { arg, type Text, text } from '../../../src/kernel/text.ts';
 import { hasOwnWaits } from '../behavior.ts';
 import { backoffDefaults } from '../default-notes.ts';
 import { listErrors } from '../overview.ts';
 import { BACKOFF_ARGUMENTS } from '../request.ts';
-import { formatTime } from '../time-format.ts';
+import { formatTime, formatWaits } from '../time-format.ts';
 import type { Judgment } from './judge.ts';
 import type { ChainLayer } from './layers.ts';
 
@@ -16,7 +16,8 @@ export function layerConditions({ layers, endless }: Judgment): Text[] {
   const isAbandoned = (index: number): boolean => endless.some(({ abandoned }) => abandoned?.layer === index);
   return layers.flatMap((layer, index) =>
     present([
-      ...omittedValues(layer),
+      unexpectedWaits(layer),
+      omittedErrors(layer),
       ...deviations(layer),
       layer.proxy?.premise && `Assumed for ${layer.name}: ${layer.proxy.premise}.`,
       isAbandoned(index) && layer.given.cancellable === undefined
@@ -29,36 +30,34 @@ export function layerConditions({ layers, endless }: Judgment): Text[] {
   );
 }
 
-function omittedValues({ name, given, model, analysis }: ChainLayer): (Text | undefined)[] {
-  if (model.attempts === 1) return [];
-  const defaults = backoffDefaults(analysis);
-  const errors = model.retriedErrors.filter(
-    (error) => error !== 'connect_failure' || !model.retriedErrors.includes('unavailable'),
-  );
-  return [
-    defaults.length === 0 ? undefined : text`Assumed: ${name} waits with quorate’s default ${listText(defaults)}.`,
-    given.retry_on === undefined ? `Assumed: ${name} retries only after ${listErrors(errors)}.` : undefined,
-  ];
+function omittedErrors({ name, given, model: { attempts, retriedErrors } }: ChainLayer): Text | undefined {
+  if (attempts === 1 || given.retry_on !== undefined) return undefined;
+  const errors = retriedErrors.filter((error) => error !== 'connect_failure' || !retriedErrors.includes('unavailable'));
+  return `Assumed: ${name} retries only after ${listErrors(errors)}.`;
 }
 
-/** The given values that the target does not follow. */
-function deviations({ name, given, model, analysis: { behavior, policy, isGiven } }: ChainLayer): (Text | undefined)[] {
+/** The waits are stated unless the given values alone decide them. */
+function unexpectedWaits({ name, model, analysis }: ChainLayer): Text | undefined {
+  const { behavior, policy, isGiven } = analysis;
+  const waits = Array.from({ length: model.attempts - 1 }, (_, index) => model.wait(index + 1, Infinity));
+  if (waits.length === 0) return undefined;
+  const description = formatWaits(waits, behavior.schedule.totalWaitMs.mean);
+  const isAssumed = !isGiven('initial_delay_ms') && waits.some(({ maxMs }) => maxMs > 0);
+  if (isAssumed || backoffDefaults(analysis).length > 0) return `Assumed: ${name} waits ${description}.`;
+  const hasOwnFormula = behavior.target !== undefined && BACKOFF_ARGUMENTS.some(isGiven) && hasOwnWaits(behavior.target, policy);
+  return hasOwnFormula ? `With its own backoff formula, ${name} waits ${description}.` : undefined;
+}
+
+/** The given limits that the target does not follow. */
+function deviations({ name, given, model, analysis: { behavior } }: ChainLayer): (Text | undefined)[] {
   const { target, isUnlimited } = behavior;
-  const hasOtherWaits = target !== undefined && BACKOFF_ARGUMENTS.some(isGiven) && hasOwnWaits(target, policy);
   const timeoutMs = Math.min(given.attempt_timeout_ms ?? Infinity, given.deadline_ms ?? Infinity);
-  const last = model.wait(Math.max(1, model.attempts - 1), Infinity);
+  const timeout = model.attemptTimeoutMs === Infinity ? 'not applied, because it has no such setting' : `rounded to ${formatTime(model.attemptTimeoutMs)}`;
   return [
-    isUnlimited
-      ? `The attempts of ${name} are unlimited, but the simulation ends them after ${ATTEMPTS_MAX}.`
-      : undefined,
-    !isUnlimited && model.attempts !== given.max_attempts
-      ? `With these settings, ${name} makes at most ${model.attempts} of the attempts.`
-      : undefined,
-    hasOtherWaits
-      ? `The backoff of ${name} follows its own formula, with a last wait of ${[...new Set([last.minMs, last.maxMs].map(formatTime))].join(' to ')}.`
-      : undefined,
+    isUnlimited ? `The attempts of ${name} are unlimited, but the simulation ends them after ${ATTEMPTS_MAX}.` : undefined,
+    !isUnlimited && model.attempts !== given.max_attempts ? `With these settings, ${name} makes at most ${plural(model.attempts, 'attempt')}.` : undefined,
     given.attempt_timeout_ms !== undefined && Math.min(model.attemptTimeoutMs, model.deadlineMs) > timeoutMs
-      ? `The attempt timeout of ${name} is ${model.attemptTimeoutMs === Infinity ? 'not applied, because it has no such setting' : `rounded to ${formatTime(model.attemptTimeoutMs)}`}.`
+      ? `The attempt timeout of ${name} is ${timeout}.`
       : undefined,
     ...(model.attempts === 1 ? [] : (target?.attemptConditions ?? [])),
     target?.redelivery && `Not simulated: with ${name}, ${target.redelivery.cause}.`,

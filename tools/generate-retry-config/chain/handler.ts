@@ -93,7 +93,7 @@ export function ignoredChainArguments(request: RetryRequest): IgnoredArgument[] 
   return [
     ...ignoredWhen(
       true,
-      ['failure_rate', 'clients', 'utilization', 'charts', 'include'],
+      ['failure_rate', 'clients', 'utilization', 'charts'],
       'it applies only to a single policy',
     ),
     ...ignoredWhen(hasNoOutage, ['outage_loses_writes'], text`${arg('outage_ms')} is not given`),
