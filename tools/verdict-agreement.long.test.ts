@@ -31,6 +31,20 @@ const CASES: readonly (readonly [tool: string, VerdictStatus, Basis, input: obje
   ['check_history', 'violated', 'observed', { history: `${WRITE}\n${read(null)}` }, /^Not linearizable/],
   ['check_history', 'unknown', 'observed', { history: read(null) }, /^No write was acknowledged: record/],
   [
+    'generate_retry_config',
+    'violated',
+    'sampled',
+    { operation: 'GET /a', outage_ms: 9000, layers: [{ max_attempts: 2 }, { target: 'envoy', max_attempts: 1 }] },
+    /^The chain does not outlast/,
+  ],
+  [
+    'generate_retry_config',
+    'unknown',
+    'proof',
+    { operation: 'GET /a', outage_ms: 9000, max_attempts: 1, layers: [3] },
+    /^It is unknown whether/,
+  ],
+  [
     'analyze_quorum',
     'holds',
     'proof',

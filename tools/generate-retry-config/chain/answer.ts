@@ -37,13 +37,15 @@ export function chainAnswer(given: Judgment, recommended: Judgment | undefined):
   const { problems, request } = given;
   const unless = (problem: ChainProblem, describe: (judgment: Judgment) => Text): Text =>
     problems.includes(problem) ? '' : describe(given);
+  const persistence = problems.includes('slow_attempts') ? '' : unless('missed_outage', describePersistence);
   return {
     outcome: joinText([
       ...problems.map((problem) => PROBLEM_TEXTS[problem](given)),
-      problems.includes('slow_attempts') ? '' : unless('missed_outage', describePersistence),
+      request.outage_ms === undefined ? '' : persistence,
       problems.length === 0 ? describeDelay(given) : '',
       describeWait(given),
       unless('multiplied_layers', describeLoad),
+      request.outage_ms === undefined ? persistence : '',
       problems.includes('short_dedup_window') ? '' : unless('duplicates', describeDuplicates),
     ]),
     remedy: problems.length === 0 ? undefined : remedyOf(given, recommended),
@@ -94,16 +96,20 @@ function shareOf(fraction: number, samples: number): string {
   return `${fraction === 1 ? 'all' : `${Math.round(fraction * samples)} of`} ${formatNumber(samples)} simulated calls`;
 }
 
+/** Empty if the waits are not random, so that the outcomes are exact. */
+function inSamples(passed: readonly ChainOutcome[]): string {
+  const { samples, successRate } = worst(passed, (each) => each.samples - each.successRate);
+  return samples === 0 ? '' : ` in ${shareOf(successRate, samples)}`;
+}
+
 /** For a chain without the problem `missed_outage`. */
 function describePersistence({ request, outcomes, missed }: Judgment): Text {
   if (request.outage_ms === undefined) return describeOutlasted(outcomes);
   const passed = outcomes.filter((outcome) => !missed.includes(outcome));
-  const { samples, successRate } = worst(passed, (each) => each.samples - each.successRate);
-  const share = samples === 0 ? '' : ` in ${shareOf(successRate, samples)}`;
   const named = request.outage_errors === undefined ? '' : ` when ${faultsOf(passed)}`;
   const isUncertain = passed.some(({ failed }) => failed !== undefined);
   return joinText([
-    `The chain outlasts an outage of ${formatTime(request.outage_ms)}${share}${missed.length > 0 ? `, unless ${faultsOf(missed)}` : named}.`,
+    `The chain outlasts an outage of ${formatTime(request.outage_ms)}${inSamples(passed)}${missed.length > 0 ? `, unless ${faultsOf(missed)}` : named}.`,
     isUncertain ? 'With unlucky jitter, a call can still fail.' : '',
   ]);
 }
@@ -174,19 +180,25 @@ function describeDuplicates(judgment: Judgment): Text {
   const { request, repeated, lastRepeatMs } = judgment;
   if (!needsKey(request)) return '';
   if (repeated === undefined) return 'No simulated failure makes the server receive the request twice.';
-  const window = `kept for at least ${Math.ceil((lastRepeatMs + LATE_MS) / 1000)} s`;
-  return request.dedup_window_seconds === undefined
-    ? `${describeRepeat(judgment)} The operation must therefore be idempotent, or have a key that is ${window}.`
-    : `${describeRepeat(judgment)} Every layer must therefore send the same idempotency key, which must be ${window}.`;
+  const need =
+    request.dedup_window_seconds === undefined
+      ? 'The operation must therefore be idempotent, or have a key'
+      : 'Every layer must therefore send the same idempotency key';
+  const seconds = Math.ceil((lastRepeatMs + LATE_MS) / 1000);
+  return `${describeRepeat(judgment)} ${need}. The key must be kept for ${seconds} s, and longer if errors are slow.`;
 }
 
 /** A longer timeout changes how long the user can wait, so the caller must know of it. */
 function describeTimeouts(before: Judgment['layers'], { layers }: Judgment): Text {
-  const limitMs = ({ attemptTimeoutMs, deadlineMs }: Layer): number => Math.min(attemptTimeoutMs, deadlineMs);
-  const raised = layers
-    .filter(({ model }, index) => model.attempts === 1 && limitMs(model) > limitMs(before[index]?.model ?? model))
-    .map(({ name, model }) => `${name} to ${formatTime(limitMs(model))}`);
-  return raised.length === 0 ? '' : `They raise the timeout of ${formatList(raised)}.`;
+  const changes = layers.flatMap(({ name, model }, index) => {
+    const limitOf = ({ attemptTimeoutMs, deadlineMs }: Layer): number =>
+      model.attempts === 1 ? Math.min(attemptTimeoutMs, deadlineMs) : deadlineMs;
+    const limitMs = limitOf(model);
+    const subject = `the ${model.attempts === 1 ? 'timeout' : 'deadline'} of ${name}`;
+    if (limitMs <= limitOf(before[index]?.model ?? model)) return [];
+    return [limitMs === Infinity ? `remove ${subject}` : `raise ${subject} to ${formatTime(limitMs)}`];
+  });
+  return changes.length === 0 ? '' : `They ${formatList(changes)}.`;
 }
 
 function describeNoSettings({ request, problems }: Judgment, setKey: Text): Text {
@@ -216,7 +228,7 @@ function remedyOf(given: Judgment, recommended: Judgment | undefined): Text {
     present([
       advice,
       describeTimeouts(layers, recommended),
-      `A call then outlasts the outage with up to ${plural(mostAttempts(passed), 'attempt')}${limit}.`,
+      `The chain then outlasts the outage${inSamples(passed)}, with up to ${plural(mostAttempts(passed), 'attempt')}${limit}.`,
       `The next attempt starts within ${longestDelay(passed)} of the recovery.`,
       isNarrowed ? text`To outlast the other errors, ${key}.` : undefined,
     ]),

@@ -44,7 +44,8 @@ function unexpectedWaits({ name, model, analysis }: ChainLayer): Text | undefine
   const description = formatWaits(waits, behavior.schedule.totalWaitMs.mean);
   const isAssumed = !isGiven('initial_delay_ms') && waits.some(({ maxMs }) => maxMs > 0);
   if (isAssumed || backoffDefaults(analysis).length > 0) return `Assumed: ${name} waits ${description}.`;
-  const hasOwnFormula = behavior.target !== undefined && BACKOFF_ARGUMENTS.some(isGiven) && hasOwnWaits(behavior.target, policy);
+  const hasOwnFormula =
+    behavior.target !== undefined && BACKOFF_ARGUMENTS.some(isGiven) && hasOwnWaits(behavior.target, policy);
   return hasOwnFormula ? `With its own backoff formula, ${name} waits ${description}.` : undefined;
 }
 
@@ -52,10 +53,17 @@ function unexpectedWaits({ name, model, analysis }: ChainLayer): Text | undefine
 function deviations({ name, given, model, analysis: { behavior } }: ChainLayer): (Text | undefined)[] {
   const { target, isUnlimited } = behavior;
   const timeoutMs = Math.min(given.attempt_timeout_ms ?? Infinity, given.deadline_ms ?? Infinity);
-  const timeout = model.attemptTimeoutMs === Infinity ? 'not applied, because it has no such setting' : `rounded to ${formatTime(model.attemptTimeoutMs)}`;
+  const timeout =
+    model.attemptTimeoutMs === Infinity
+      ? 'not applied, because it has no such setting'
+      : `rounded to ${formatTime(model.attemptTimeoutMs)}`;
   return [
-    isUnlimited ? `The attempts of ${name} are unlimited, but the simulation ends them after ${ATTEMPTS_MAX}.` : undefined,
-    !isUnlimited && model.attempts !== given.max_attempts ? `With these settings, ${name} makes at most ${plural(model.attempts, 'attempt')}.` : undefined,
+    isUnlimited
+      ? `The attempts of ${name} are unlimited, but the simulation ends them after ${ATTEMPTS_MAX}.`
+      : undefined,
+    !isUnlimited && model.attempts !== given.max_attempts
+      ? `With these settings, ${name} makes at most ${plural(model.attempts, 'attempt')}.`
+      : undefined,
     given.attempt_timeout_ms !== undefined && Math.min(model.attemptTimeoutMs, model.deadlineMs) > timeoutMs
       ? `The attempt timeout of ${name} is ${timeout}.`
       : undefined,

@@ -112,6 +112,12 @@ test('a brief result has the settings of every layer, and takes the field names 
   expect(configs[0]?.content).toContain(`timeout: ${recommended?.layers[0]?.attempt_timeout_ms}`);
 });
 
+test('a deadline that the recommended settings lift is named', async () => {
+  const layers = [{ name: 'app', max_attempts: 3, deadline_ms: 5000 }];
+  const { summary, recommended } = await resultOf({ ...ORDER, layers });
+  expect(summary).toContain(`raise the deadline of app to ${(recommended?.layers[0]?.deadline_ms ?? 0) / 1000} s`);
+});
+
 test('arguments without effect are named', async () => {
   const { summary } = await resultOf({
     clients: 9,

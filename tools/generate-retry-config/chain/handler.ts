@@ -91,11 +91,7 @@ export function ignoredChainArguments(request: RetryRequest): IgnoredArgument[] 
   );
   const hasNoOutage = request.outage_ms === undefined;
   return [
-    ...ignoredWhen(
-      true,
-      ['failure_rate', 'clients', 'utilization', 'charts'],
-      'it applies only to a single policy',
-    ),
+    ...ignoredWhen(true, ['failure_rate', 'clients', 'utilization', 'charts'], 'it applies only to a single policy'),
     ...ignoredWhen(hasNoOutage, ['outage_loses_writes'], text`${arg('outage_ms')} is not given`),
     ...ignoredWhen(!needsKey(request), ['dedup_window_seconds'], 'the operation needs no idempotency key'),
     ...ignoredWhen(

@@ -8,7 +8,9 @@ import { DAY_MS } from '../../../src/engines/retry/targets/durations.ts';
 import { defined } from '../../../src/kernel/defined.ts';
 import { attempt } from '../../../src/kernel/failure.ts';
 import { roundUp } from '../../../src/kernel/rounding.ts';
+import { hasOwnWaits } from '../behavior.ts';
 import { choosePolicy } from '../choose.ts';
+import type { PolicyAnalysis } from '../finding.ts';
 import { policyRow } from '../report-rows.ts';
 import { outageErrors } from '../request.ts';
 import { DEADLINE_MS_MAX, type LayerRequest, type RetryRequest } from '../schema.ts';
@@ -65,9 +67,16 @@ function policiesFor(request: RetryRequest, layers: readonly ChainLayer[], index
     ),
   );
   if (!sized.ok) return own;
-  const { retry_budget: _, hedge_after_ms: __, ...policy } = policyRow(sized.value);
-  const chosen = { ...identityOf(unsized), ...policy };
+  const chosen = { ...identityOf(unsized), ...layerPolicyOf(sized.value) };
   return request.outage_ms === undefined ? [...own, chosen] : [chosen, ...own];
+}
+
+/** A target such as Envoy always uses full jitter, so the layer states that instead of the default. */
+function layerPolicyOf(analysis: PolicyAnalysis): LayerRequest {
+  const { retry_budget: _, hedge_after_ms: __, jitter, ...policy } = policyRow(analysis);
+  const { target } = analysis.behavior;
+  const hasFullJitter = target !== undefined && !hasOwnWaits(target, { ...analysis.policy, jitterMode: 'full' });
+  return hasFullJitter ? { ...policy, jitter_mode: 'full' } : { ...policy, ...defined({ jitter }) };
 }
 
 /** The error that the caller of these layers sees. */

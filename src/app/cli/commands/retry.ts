@@ -67,7 +67,7 @@ export function addRetryCommand(program: Command, cli: CommandContext): void {
       'With one target, standard output has only the configuration, and the report goes to standard error. ' +
       'If your values admit no safe settings, there is no configuration, and the report says which value to change. ' +
       'A duration may have a unit, as in 2s. `quorate tools generate_retry_config` lists the other input fields.\n\n' +
-      'Exit codes: 0 done, 1 the settings do harm or none are returned, 2 bad input, 70 internal error.',
+      'Exit codes: 0 done, 1 the settings do harm or none are returned, 2 bad input, 3 unknown, 70 internal error.',
     examples: EXAMPLES,
   })
     .argument('[operation]', 'the request or method to retry, e.g. "POST /payouts" or shop.Payments/Charge')

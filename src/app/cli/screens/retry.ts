@@ -24,7 +24,7 @@ function chainOverview({ summary, verdict, assumptions }: ToolResult, report: Ch
       attempts: range(attempts),
       executions,
     })),
-    'recommended layers': recommended?.layers.map(fields),
+    'recommended layers': recommended?.layers.map((layer, index) => ({ layer: index + 1, settings: fields(layer) })),
     configs: configs.map(({ layer, content }) => ({ layer, content })),
     warnings: configs.flatMap(({ layer, warnings }) => warnings.map((warning) => `${layer}: ${warning}`)),
     assumptions,
