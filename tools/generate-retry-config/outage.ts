@@ -262,7 +262,7 @@ export function outageFindings(analysis: PolicyAnalysis): Finding[] {
   const calls = isCertain
     ? 'a call still succeeds'
     : `at least ${formatPercent(1 - OUTAGE_MISS_RATE)} of calls still succeed`;
-  const delay = `after any outage up to that length, the next attempt starts within ${formatTime(row.recovery_delay_ms)} of the recovery`;
+  const delay = `a call resumes within ${formatTime(row.recovery_delay_ms)} after any outage up to that length`;
   const promise = outagePromise(analysis, calls, formatTime(request.outage_ms));
   const results = [
     ...(promise.harm === undefined ? [delay] : []),
@@ -319,23 +319,20 @@ function undecidedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Fin
   const client = clientsOf(analysis).find((each) => !outlasts(each, analysis.policy, outageMs)) as Client;
   const { waitedMs, isCertain } = persistenceOf(waitsOf(client));
   const repeatedMs = layeredAttempts(otherAttempts(analysis.request)) * waitedMs;
-  const bound =
-    isCertain && retriesRefusal(client) && client.deadlineMs === Infinity
-      ? `. If the other layers call this one, wait for it and retry its error, a call lasts at least ${formatTime(repeatedMs)}`
-      : '';
-  const alone = capitalize(shortfall(client, outageMs, 'this layer alone'));
+  const isTimed = isCertain && retriesRefusal(client) && client.deadlineMs === Infinity;
+  const alone = isTimed
+    ? `This layer alone can give up after ${formatTime(waitedMs)}. Layers that await and retry it make that at least ${formatTime(repeatedMs)}`
+    : capitalize(shortfall(client, outageMs, 'this layer alone'));
   return {
     isUndecided: true,
-    outcome: text`it is unknown whether a call outlasts an outage of ${formatTime(outageMs)}. ${alone}${bound}`,
+    outcome: text`it is unknown whether a call outlasts an outage of ${formatTime(outageMs)}. ${alone}`,
   };
 }
 
 /** Bare numbers in `layers` decide the load, and no time. */
 export function otherLayerNotes({ request }: PolicyAnalysis): Text[] {
   if (request.outage_ms === undefined || !hasOtherRetries(request)) return [];
-  return [
-    text`A number in ${arg('layers')} has no order, waits, timeout or errors. To judge the whole chain, list the policy of every layer there, the caller first.`,
-  ];
+  return [text`To judge the chain, give each policy in ${arg('layers')}.`];
 }
 
 function missedOutageFinding(analysis: PolicyAnalysis, outageMs: number): Finding {

@@ -13,7 +13,7 @@ test('gRPC waits for its connection, and spreads its four retries evenly over th
     { waitForReady: true, timeout: expect.any(String), retryPolicy: { initialBackoff: '10s', maxBackoff: '10s' } },
   ]);
   expect(outage?.recovery_delay_ms).toBe(12_000);
-  expect(summary).toMatch(/within 12 s of the recovery.*max_reconnect_backoff_ms to 3000.*waitForReady: true/);
+  expect(summary).toMatch(/resumes within 12 s.*max_reconnect_backoff_ms to 3000.*waitForReady: true/);
   expect(summary).not.toContain('forgotten its key');
 });
 

@@ -49,7 +49,14 @@ export const generateRetryConfigTool = defineTool({
         outage_ms: 10_000,
         outage_errors: ['connect_failure'],
         layers: [
-          { name: 'app', max_attempts: 3, initial_delay_ms: 1000, jitter_mode: 'none', retry_on: ['unavailable'] },
+          {
+            name: 'app',
+            max_attempts: 3,
+            initial_delay_ms: 1000,
+            multiplier: 2,
+            jitter_mode: 'none',
+            retry_on: ['unavailable'],
+          },
           { target: 'envoy', max_attempts: 3, initial_delay_ms: 25, retry_on: ['connect_failure'] },
         ],
       },

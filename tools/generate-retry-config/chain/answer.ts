@@ -3,14 +3,14 @@
 import type { Layer } from '../../../src/engines/retry/chain.ts';
 import type { ChainOutcome } from '../../../src/engines/retry/chain-outcome.ts';
 import type { RetryableError } from '../../../src/engines/retry/policy.ts';
-import { type Answer, present } from '../../../src/kernel/answer.ts';
+import type { Answer } from '../../../src/kernel/answer.ts';
 import { formatList, formatNumber, plural } from '../../../src/kernel/format.ts';
 import { arg, joinText, type Text, text } from '../../../src/kernel/text.ts';
 import { LATE_MS, needsKey } from '../key-window.ts';
 import { lostWriteNotes } from '../outage-errors.ts';
 import { listErrors } from '../overview.ts';
 import { formatTime } from '../time-format.ts';
-import { layerConditions, modelDetails } from './assumptions.ts';
+import { layerConditions, layerFacts, modelDetails } from './assumptions.ts';
 import { type ChainProblem, type Judgment, mayRepeat } from './judge.ts';
 
 /** Each predicate follows "the server". */
@@ -48,6 +48,7 @@ export function chainAnswer(given: Judgment, recommended: Judgment | undefined):
       request.outage_ms === undefined ? persistence : '',
       problems.includes('short_dedup_window') ? '' : unless('duplicates', describeDuplicates),
     ]),
+    facts: [problems.length === 0 ? '' : describeRecommended(recommended), ...layerFacts(given)],
     remedy: problems.length === 0 ? undefined : remedyOf(given, recommended),
     conditions: [...lostWriteNotes({ request }), ...layerConditions(given)],
     details: modelDetails(given),
@@ -88,8 +89,8 @@ function describeMiss({ request, layers, missed }: Judgment): Text {
     unretried_error: `does not retry after ${listErrors([error])}`,
   }[cause];
   const time = failed.endMs === 0 ? 'at once' : `after ${formatTime(failed.endMs)}`;
-  const detail = samples === 0 ? ` ${time}, because` : `. The earliest failure comes ${time}, because`;
-  return `${opening} If ${faultsOf([outcome])}, ${share}${detail} ${layers[0]?.name} ${reason}.`;
+  const detail = samples === 0 ? ` ${time},` : ',';
+  return `${opening} If ${faultsOf([outcome])}, ${share}${detail} because ${layers[0]?.name} ${reason}.`;
 }
 
 function shareOf(fraction: number, samples: number): string {
@@ -103,9 +104,10 @@ function inSamples(passed: readonly ChainOutcome[]): string {
 }
 
 /** For a chain without the problem `missed_outage`. */
-function describePersistence({ request, outcomes, missed }: Judgment): Text {
+function describePersistence(judgment: Judgment): Text {
+  const { request, outcomes, missed } = judgment;
   if (request.outage_ms === undefined) return describeOutlasted(outcomes);
-  const passed = outcomes.filter((outcome) => !missed.includes(outcome));
+  const passed = passedOf(judgment);
   const named = request.outage_errors === undefined ? '' : ` when ${faultsOf(passed)}`;
   const isUncertain = passed.some(({ failed }) => failed !== undefined);
   return joinText([
@@ -135,10 +137,10 @@ function describeWait({ outcomes }: Judgment): Text {
   return `${wait}${hanging.length === 0 ? '' : `, or ${longestMs === 0 ? 'waits ' : ''}forever if ${faultsOf(hanging)}`}.`;
 }
 
-function describeDelay({ request, outcomes, missed }: Judgment): Text {
-  const passed = outcomes.filter((outcome) => !missed.includes(outcome));
-  if (request.outage_ms === undefined || passed.length === 0) return '';
-  return `After any outage up to that length, the next attempt starts within ${longestDelay(passed)} of the recovery.`;
+function describeDelay(judgment: Judgment): Text {
+  const passed = passedOf(judgment);
+  if (judgment.request.outage_ms === undefined || passed.length === 0) return '';
+  return `A call resumes within ${longestDelay(passed)} after any outage up to that length.`;
 }
 
 function longestDelay(outcomes: readonly ChainOutcome[]): string {
@@ -216,21 +218,24 @@ function remedyOf(given: Judgment, recommended: Judgment | undefined): Text {
   const names = retryingNames(recommended);
   const advice = `${names.length === 0 ? 'Retry in no layer' : `Retry only in ${formatList(names)}`}, with the recommended settings for every layer.`;
   if (request.outage_ms === undefined) return joinText([advice, describeTimeouts(layers, recommended)]);
-  const passed = recommended.outcomes.filter((outcome) => !recommended.missed.includes(outcome));
+  const passed = passedOf(recommended);
   const isNarrowed =
     !mayRepeat(request) && request.outage_errors?.some((error) => error !== 'connect_failure') !== false;
-  const limit = isNarrowed
-    ? `, but only if ${faultsOf(passed)}`
-    : recommended.missed.length > 0
-      ? `, unless ${faultsOf(recommended.missed)}`
-      : '';
-  return joinText(
-    present([
-      advice,
-      describeTimeouts(layers, recommended),
-      `The chain then outlasts the outage${inSamples(passed)}, with up to ${plural(mostAttempts(passed), 'attempt')}${limit}.`,
-      `The next attempt starts within ${longestDelay(passed)} of the recovery.`,
-      isNarrowed ? text`To outlast the other errors, ${key}.` : undefined,
-    ]),
-  );
+  const exception = recommended.missed.length > 0 ? `, unless ${faultsOf(recommended.missed)}` : '';
+  return joinText([
+    advice,
+    describeTimeouts(layers, recommended),
+    `A call then resumes within ${longestDelay(passed)} after any outage up to that length${isNarrowed ? `, but only if ${faultsOf(passed)}` : exception}.`,
+    isNarrowed ? text`To outlast the other errors, ${key}.` : '',
+  ]);
+}
+
+function describeRecommended(recommended: Judgment | undefined): Text {
+  if (recommended?.request.outage_ms === undefined) return '';
+  const passed = passedOf(recommended);
+  return `The recommended chain succeeds${inSamples(passed)} with up to ${plural(mostAttempts(passed), 'attempt')}, if ${faultsOf(passed)}.`;
+}
+
+function passedOf({ outcomes, missed }: Judgment): ChainOutcome[] {
+  return outcomes.filter((outcome) => !missed.includes(outcome));
 }

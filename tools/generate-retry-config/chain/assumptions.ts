@@ -1,6 +1,7 @@
 /** States what the execution of a chain assumes, above all the values that a layer omits. */
 
 import { ATTEMPTS_MAX } from '../../../src/engines/retry/policy.ts';
+import type { WaitRange } from '../../../src/engines/retry/wait-range.ts';
 import { minor, type Note, present } from '../../../src/kernel/answer.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { arg, type Text, text } from '../../../src/kernel/text.ts';
@@ -16,7 +17,7 @@ export function layerConditions({ layers, endless }: Judgment): Text[] {
   const isAbandoned = (index: number): boolean => endless.some(({ abandoned }) => abandoned?.layer === index);
   return layers.flatMap((layer, index) =>
     present([
-      unexpectedWaits(layer),
+      hasOmittedWaits(layer) ? `Assumed: ${describeWaits(layer)}.` : undefined,
       omittedErrors(layer),
       ...deviations(layer),
       layer.proxy?.premise && `Assumed for ${layer.name}: ${layer.proxy.premise}.`,
@@ -36,17 +37,27 @@ function omittedErrors({ name, given, model: { attempts, retriedErrors } }: Chai
   return `Assumed: ${name} retries only after ${listErrors(errors)}.`;
 }
 
-/** The waits are stated unless the given values alone decide them. */
-function unexpectedWaits({ name, model, analysis }: ChainLayer): Text | undefined {
-  const { behavior, policy, isGiven } = analysis;
-  const waits = Array.from({ length: model.attempts - 1 }, (_, index) => model.wait(index + 1, Infinity));
-  if (waits.length === 0) return undefined;
-  const description = formatWaits(waits, behavior.schedule.totalWaitMs.mean);
-  const isAssumed = !isGiven('initial_delay_ms') && waits.some(({ maxMs }) => maxMs > 0);
-  if (isAssumed || backoffDefaults(analysis).length > 0) return `Assumed: ${name} waits ${description}.`;
-  const hasOwnFormula =
+function hasOmittedWaits(layer: ChainLayer): boolean {
+  const { analysis } = layer;
+  const hasWaits = waitsOf(layer).some(({ maxMs }) => maxMs > 0);
+  return hasWaits && (!analysis.isGiven('initial_delay_ms') || backoffDefaults(analysis).length > 0);
+}
+
+function waitsOf({ model }: ChainLayer): WaitRange[] {
+  return Array.from({ length: model.attempts - 1 }, (_, index) => model.wait(index + 1, Infinity));
+}
+
+function describeWaits(layer: ChainLayer): string {
+  return `${layer.name} waits ${formatWaits(waitsOf(layer), layer.analysis.behavior.schedule.totalWaitMs.mean)}`;
+}
+
+/** The waits of the targets that do not follow the given backoff. */
+export function layerFacts({ layers }: Judgment): Text[] {
+  const hasOwnFormula = ({ analysis: { behavior, policy, isGiven } }: ChainLayer): boolean =>
     behavior.target !== undefined && BACKOFF_ARGUMENTS.some(isGiven) && hasOwnWaits(behavior.target, policy);
-  return hasOwnFormula ? `With its own backoff formula, ${name} waits ${description}.` : undefined;
+  return layers
+    .filter((layer) => hasOwnFormula(layer) && !hasOmittedWaits(layer))
+    .map((layer) => `With its own backoff formula, ${describeWaits(layer)}.`);
 }
 
 /** The given limits that the target does not follow. */

@@ -24,7 +24,7 @@ test('a bare number multiplies the load, and leaves the outage undecided', async
   const { summary, problem } = await resultOf({ ...ORDER, ...FIFTEEN_SECONDS, layers: [3] });
   expect(problem).toBe('multiplied_layers');
   expect(summary).toMatch(/6 × 3 = 18 attempts.* unknown whether a call outlasts.* alone can give up after 15 s/);
-  expect(summary).toMatch(/If the other layers call this one.* at least 45 s/);
+  expect(summary).toMatch(/Layers that await and retry it make that at least 45 s/);
   expect(summary).not.toMatch(/cannot outlast|still succeeds/);
 });
 
