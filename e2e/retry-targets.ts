@@ -17,7 +17,7 @@ import { validateGatewayRules } from './retry-targets/gateway-crd.ts';
 import { GRPC_AND_NGINX_PAYERS, NODE_PAYERS, PYTHON_PAYERS } from './retry-targets/paying-clients.ts';
 import { checkPromises, viaHttp } from './retry-targets/promises.ts';
 import { checkEnvoyPromises, tryEnvoy, tryNginx } from './retry-targets/proxies.ts';
-import { checkSpringClients } from './retry-targets/spring-clients.ts';
+import { springChecks } from './retry-targets/spring-clients.ts';
 
 const PROJECTS = fileURLToPath(new URL('retry-targets/', import.meta.url));
 const OPERATION = { name: 'GET /orders', isIdempotent: true };
@@ -117,7 +117,7 @@ export function retryTargetChecks(scratch: string): readonly Check[] {
     { name: 'promises: Envoy and Istio', run: () => checkEnvoyPromises(scratch) },
     { name: 'promises: Go', run: async () => checkCompiled(await goClients(scratch)) },
     { name: 'promises: Rust', run: () => checkCompiled(rustClients(scratch)) },
-    { name: 'promises: Spring on Apache HttpClient', run: () => checkSpringClients(scratch) },
+    ...springChecks(scratch),
   ];
   const libraries = LANGUAGES.map((language) => ({
     name: `retries: ${Object.keys(language.files).join(', ')}`,

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { generateSettings, type HttpClient } from '../../tools/generate-retry-config/testdata/beside-defaults.ts';
 import { startRecoveringServers } from '../../tools/generate-retry-config/testdata/recovering-servers.ts';
-import { expectThat } from '../check.ts';
+import { type Check, expectThat } from '../check.ts';
 import { quoted, shell } from './compiled-clients.ts';
 import { checkPromises, viaHttp } from './promises.ts';
 
@@ -53,20 +53,21 @@ static Consumer<Runnable> create() {
   },
 ];
 
-export async function checkSpringClients(scratch: string): Promise<string> {
-  const lines: string[] = [];
-  for (const subject of TARGETS) {
-    const folder = join(scratch, `apache-${subject.project}`);
-    mkdirSync(folder, { recursive: true });
-    cpSync(new URL(`${subject.project}/pom.xml`, import.meta.url), join(folder, 'pom.xml'));
-    await shell('mvn -q -B dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=libraries', folder);
-    const client = springClient(subject, folder);
-    lines.push(
-      await checkPromises([{ ...subject, call: viaHttp(client), isHeavy: true }]),
-      await countResends(subject, client),
-    );
-  }
-  return lines.join('');
+export function springChecks(scratch: string): Check[] {
+  return TARGETS.map((subject) => ({
+    name: `promises: ${subject.target} on Apache HttpClient`,
+    run: () => checkSpringClient(subject, scratch),
+  }));
+}
+
+async function checkSpringClient(subject: SpringTarget, scratch: string): Promise<string> {
+  const folder = join(scratch, `apache-${subject.project}`);
+  mkdirSync(folder, { recursive: true });
+  cpSync(new URL(`${subject.project}/pom.xml`, import.meta.url), join(folder, 'pom.xml'));
+  await shell('mvn -q -B dependency:copy-dependencies -DincludeScope=runtime -DoutputDirectory=libraries', folder);
+  const client = springClient(subject, folder);
+  const figures = await checkPromises([{ ...subject, call: viaHttp(client), isHeavy: true }]);
+  return figures + (await countResends(subject, client));
 }
 
 /** Builds the RestClient as the comment in the settings says, if there is one. */
