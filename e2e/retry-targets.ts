@@ -11,12 +11,13 @@ import type { EmittedConfig } from '../src/engines/retry/targets/target.ts';
 import type { ClientUnderTest } from '../tools/generate-retry-config/testdata/beside-defaults.ts';
 import { type Check, expectThat } from './check.ts';
 import { GO_COMMAND, javaCommand, pythonCommand, runExternalProject } from './external-project.ts';
+import { checkChains } from './retry-targets/chains.ts';
 import { compareWithDefaults, goClients, rustClients } from './retry-targets/compiled-clients.ts';
 import { validateGatewayRules } from './retry-targets/gateway-crd.ts';
-import { INTERPRETED_CLIENTS } from './retry-targets/paying-clients.ts';
+import { GRPC_AND_NGINX_PAYERS, NODE_PAYERS, PYTHON_PAYERS } from './retry-targets/paying-clients.ts';
 import { checkPromises, viaHttp } from './retry-targets/promises.ts';
 import { checkEnvoyPromises, tryEnvoy, tryNginx } from './retry-targets/proxies.ts';
-import { checkSpringClients } from './retry-targets/spring-clients.ts';
+import { springChecks } from './retry-targets/spring-clients.ts';
 
 const PROJECTS = fileURLToPath(new URL('retry-targets/', import.meta.url));
 const OPERATION = { name: 'GET /orders', isIdempotent: true };
@@ -102,6 +103,7 @@ export function retryTargetChecks(scratch: string): readonly Check[] {
   const proxies: readonly Check[] = [
     { name: 'retries: envoy', run: () => tryEnvoy(scratch) },
     { name: 'retries: nginx', run: () => tryNginx() },
+    { name: 'chains: a client, a proxy and a server that fails over', run: () => checkChains(scratch) },
     { name: 'retries: Gateway API CRD', run: () => validateGatewayRules(scratch) },
     { name: 'retries: Go beside the defaults', run: async () => compareWithDefaults(await goClients(scratch)) },
     { name: 'retries: Rust beside the defaults', run: () => compareWithDefaults(rustClients(scratch)) },
@@ -109,11 +111,13 @@ export function retryTargetChecks(scratch: string): readonly Check[] {
   const checkCompiled = (clients: readonly ClientUnderTest[]): Promise<string> =>
     checkPromises(clients.map((each) => ({ ...each, call: viaHttp(each.client) })));
   const promises: readonly Check[] = [
-    { name: 'promises: Node.js, Python, gRPC and NGINX', run: () => checkPromises(INTERPRETED_CLIENTS) },
+    { name: 'promises: Node.js', run: () => checkPromises(NODE_PAYERS) },
+    { name: 'promises: Python', run: () => checkPromises(PYTHON_PAYERS) },
+    { name: 'promises: gRPC and NGINX', run: () => checkPromises(GRPC_AND_NGINX_PAYERS) },
     { name: 'promises: Envoy and Istio', run: () => checkEnvoyPromises(scratch) },
     { name: 'promises: Go', run: async () => checkCompiled(await goClients(scratch)) },
     { name: 'promises: Rust', run: () => checkCompiled(rustClients(scratch)) },
-    { name: 'promises: Spring on Apache HttpClient', run: () => checkSpringClients(scratch) },
+    ...springChecks(scratch),
   ];
   const libraries = LANGUAGES.map((language) => ({
     name: `retries: ${Object.keys(language.files).join(', ')}`,

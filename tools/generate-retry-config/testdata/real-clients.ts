@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ChannelOptions, Client, credentials } from '@grpc/grpc-js';
+import { type ChannelOptions, Client, credentials, Metadata } from '@grpc/grpc-js';
 import axios, { type AxiosInstance } from 'axios';
 import type { IPolicy } from 'cockatiel';
 import type { Got } from 'got';
@@ -80,6 +80,14 @@ export const callThroughNginx: HttpClient = (settings, address, calls) =>
 export async function callUpstream(settings: string, addresses: readonly string[], calls: readonly Call[], inherited = ''): Promise<void> {
   const copy = /^# Required: .* add a copy: (.*)/m.exec(settings)?.[1] ?? '';
   const servers = [...addresses.map((address) => `server ${address};`), ...addresses.map((address) => copy.replace('ADDRESS', address))];
+  await withNginx(settings, servers, inherited, async (socketPath) => {
+    for (const [method, path] of calls)
+      await axios({ method, url: `http://localhost${path}`, socketPath, validateStatus: null });
+  });
+}
+
+/** `error.log` is next to the socket. */
+export async function withNginx(settings: string, servers: readonly string[], inherited: string, send: (socketPath: string) => Promise<unknown>): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-'));
   const socketPath = join(folder, 'listen');
   writeFileSync(
@@ -97,8 +105,7 @@ http {
   try {
     // NGINX writes its process id after it starts to listen.
     while (nginx.exitCode === null && !existsSync(join(folder, 'nginx.pid'))) await sleep(20);
-    for (const [method, path] of calls)
-      await axios({ method, url: `http://localhost${path}`, socketPath, validateStatus: null });
+    await send(socketPath);
   } finally {
     nginx.kill('SIGKILL');
     await exit;
@@ -106,10 +113,10 @@ http {
   }
 }
 
-export async function callGrpcJs(settings: string, address: string, paths: readonly string[], options: ChannelOptions = {}, timeoutMs = Infinity): Promise<void> {
+export async function callGrpcJs(settings: string, address: string, paths: readonly string[], options: ChannelOptions = {}, timeoutMs = Infinity, waitForReady = false): Promise<void> {
   const client = new Client(address, credentials.createInsecure(), { 'grpc.service_config': settings, ...options });
   const asIs = (bytes: Buffer): Buffer => bytes;
-  for (const path of paths) await new Promise((done) => void client.makeUnaryRequest(path, asIs, asIs, Buffer.of(), { deadline: Date.now() + timeoutMs }, done));
+  for (const path of paths) await new Promise((done) => void client.makeUnaryRequest(path, asIs, asIs, Buffer.of(), new Metadata({ waitForReady }), { deadline: Date.now() + timeoutMs }, done));
   client.close();
 }
 
