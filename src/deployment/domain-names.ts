@@ -12,9 +12,17 @@ export interface NamedDomains {
 
 const LISTED_NAMES_MAX = 20;
 
-/** The resolver fails for an unknown name, which the caller gave at `path`. */
-export function createNameResolver(cluster: Cluster): (name: string, path: string) => NamedDomains {
-  const domains = DOMAIN_KINDS.flatMap((kind) => failureDomains(cluster, kind));
+/** The resolver fails for an unknown name, which the caller gave at `path`. `places` may have no node. */
+export function createNameResolver(
+  cluster: Cluster,
+  places: Iterable<string> = [],
+): (name: string, path: string) => NamedDomains {
+  const used = DOMAIN_KINDS.flatMap((kind) => failureDomains(cluster, kind));
+  const unplaced = [...cluster.nodes.keys()].filter(
+    (node) => cluster.nodes[node]?.host === undefined && cluster.nodes[node]?.state !== 'down',
+  );
+  const idle = new Set(places).difference(new Set(used.map(({ name }) => name)));
+  const domains = [...used, ...[...idle].map((name): FailureDomain => ({ kind: 'host', name, nodes: [], unplaced }))];
   return (name, path) => {
     const named = domainsNamed(name, domains, cluster);
     if (named.length > 0) return { label: name, domains: named };

@@ -15,13 +15,14 @@ import { excerpt, type SeenNode } from '../engines/audit/status/status-format.ts
 import { type NamedLocation, readPairs, readTopology } from '../engines/audit/status/topology.ts';
 import { type UnreadRange, unreadRanges } from '../engines/audit/status/unread-lines.ts';
 import type { SettingValues } from '../engines/protocols/settings.ts';
+import { present } from '../kernel/answer.ts';
 import { type Fact, withRelease } from '../kernel/fact.ts';
 import { fail } from '../kernel/failure.ts';
 import { formatList } from '../kernel/format.ts';
 import { SYSTEM_NODES_MAX } from '../kernel/limits.ts';
 import type { DeployedProduct } from './deployment.ts';
 import { configureProduct } from './read-product.ts';
-import { settingsFor, unmodeledByProduct, unreadSettings } from './status-settings.ts';
+import { settingsFor, unmodeledByProduct, unreadSettings, withTimersIn } from './status-settings.ts';
 
 const GAPS_MAX = 10;
 const SIGNATURE_LINES = 200;
@@ -41,9 +42,12 @@ export interface ClusterStatus
   readonly cluster: Cluster;
   /** The products whose output was found. */
   readonly products: readonly DeployedProduct[];
+  /** With the timers of the configuration files, if the request is about a plan. */
   readonly productOfNode: readonly (DeployedProduct | undefined)[];
   /** The nodes that a plan will add, with the hosts and zones that the input gives them. They are not in the cluster. */
   readonly newcomers: readonly ClusterNode[];
+  /** The hosts and zones of the input, including those without a node of the cluster. */
+  readonly places: ReadonlySet<string>;
   readonly premises: readonly Fact[];
   /** The part of the data that the output covers, if the cluster may hold more and the output is otherwise valid. */
   readonly coveredPart: string | undefined;
@@ -65,14 +69,17 @@ export function readClusterStatus(
   sources: readonly Source[],
   settings: SettingValues,
   locations: readonly NamedLocation[],
-  newNames: readonly string[] = [],
+  plan?: { readonly newNames: readonly string[] },
 ): ClusterStatus | undefined {
   const findings = emptyFindings();
   const found = STATUS_FORMATS.flatMap((format) =>
     capturesOf(format, sources).flatMap((capture) => readProduct(format, capture, settings, findings) ?? []),
   );
   if (found.length === 0) return undefined;
-  const { located, newcomers, ofLocations } = locate(findings, sources, locations, newNames);
+  const { located, newcomers, ofLocations, places } = locate(findings, sources, locations, plan?.newNames ?? []);
+  const timed = new Map(
+    found.map((each) => [each, plan === undefined ? each.product : withTimersIn(each.sources, each.product)]),
+  );
   const owners = located.map((_, index) => found.find(({ nodesEnd }) => index < nodesEnd));
   // Clusters that share machines often share node names too.
   const nodes = located.map((node, index) =>
@@ -98,7 +105,8 @@ export function readClusterStatus(
   return {
     cluster: { nodes, groups, isIncomplete: gaps.length + damage.length > 0 },
     products: found.map(({ product }) => product),
-    productOfNode: owners.map((owner) => owner?.product),
+    productOfNode: owners.map((owner) => owner && timed.get(owner)),
+    places,
     newcomers,
     premises: found.flatMap(({ product }) => withRelease(product.facts, product.versions)),
     gaps: unique(gaps).slice(0, GAPS_MAX),
@@ -149,7 +157,10 @@ function locate(
   const located = locateNodes(findings, { ...topology, locations: [...locations, ...topology.locations, ...pairs] });
   const newcomers = located.splice(seen, added.length).map((node) => ({ ...node, state: 'up' as const }));
   requireNodeLimit(located.length);
-  return { located, newcomers, ofLocations };
+  const places = new Set(
+    present([...topology.hosts.flatMap(({ name, zone }) => [name, zone]), ...topology.pods.map(({ host }) => host)]),
+  );
+  return { located, newcomers, ofLocations, places };
 }
 
 function emptyFindings(): Findings {
@@ -213,6 +224,7 @@ function readProduct(format: StatusFormat, { sources, folder }: Capture, setting
   });
   return {
     format,
+    sources,
     label: folder ?? format.product,
     product: (configured ?? configureProduct(productOf(format), format.product, settings)).product,
     account,

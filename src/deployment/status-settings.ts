@@ -13,9 +13,10 @@ import type { ProductSettings } from '../engines/audit/status/status-format.ts';
 import type { SettingValues } from '../engines/protocols/settings.ts';
 import { present } from '../kernel/answer.ts';
 import { defined } from '../kernel/defined.ts';
-import { fail, renderReceived } from '../kernel/failure.ts';
+import { attempt, fail, renderReceived } from '../kernel/failure.ts';
 import { type DeployedProduct, statedSettings } from './deployment.ts';
 import { configureProduct } from './read-product.ts';
+import { settingNamed, timerValues } from './timers.ts';
 
 const ASSIGNMENT = /^\s*"?([a-z][\w.-]{5,80})"?(?:\s*[:=]\s*|\s+)['"]?([\w-]+(?:,[\w-]+)*)['"]?,?\s*(?:#.*)?$/i;
 /** Short names, such as `acks` and `replicas`, are too likely to mean something else in a file. */
@@ -116,4 +117,36 @@ function decisiveInFiles(
   const settings: SettingValues = Object.fromEntries(assigned);
   const decisive = decisiveSettings(id, settings, outageTopics(true), release);
   return Object.fromEntries(decisive.map(({ name }) => [name, settings[name] ?? '']));
+}
+
+/** A `name: value` or `name value` anywhere in a line, because `rs.conf()` may be a single one. */
+const NUMBER_SETTING =
+  /(?:^|[\s{,])["']?([a-z][\w.-]{1,60})["']?(?:\s*[:=]\s*|\s+)["']?(\d+(?:m?s)?)(?=["']?\s*(?:[,}#]|$))/gi;
+
+/** Adds the timers in the configuration files, which an argument overrides. With contradictory ones, there is no detector. */
+export function withTimersIn(sources: readonly Source[], product: DeployedProduct): DeployedProduct {
+  const { detector, otherSettings } = product;
+  if (detector === undefined) return product;
+  const given = new Set(Object.keys(otherSettings).map((name) => settingNamed(detector, name)));
+  const mentions = new RegExp(
+    detector.settings.map(({ name }) => RegExp.escape(name.replace(/.*\./, ''))).join('|'),
+    'i',
+  );
+  const timers = sources.flatMap(({ lines, isRead }) =>
+    lines.flatMap((line, at) => {
+      const pairs = mentions.test(line) ? [...line.matchAll(NUMBER_SETTING)] : [];
+      const own = pairs.flatMap(([, name = '', value = '']) => {
+        const setting = settingNamed(detector, name);
+        return setting === undefined ? [] : [{ setting, value }];
+      });
+      if (own.length > 0) isRead[at] = 1;
+      return own.filter(({ setting }) => !given.has(setting));
+    }),
+  );
+  const values = Object.fromEntries(timers.map(({ setting, value }) => [setting.name, value]));
+  const configured = { ...product, otherSettings: { ...otherSettings, ...values } };
+  const isValid =
+    timers.every(({ setting, value }) => values[setting.name] === value) &&
+    attempt(() => timerValues(detector, configured.otherSettings)).ok;
+  return isValid ? configured : { ...product, detector: undefined };
 }

@@ -286,7 +286,7 @@ function describeOrder({ request, findings: { order } }: Analysis, isRemedy: boo
   const exposure = steps.some(isExposed)
     ? `${toSentence(describeExposure(order, steps))} ${fewest}`
     : unplaced === undefined
-      ? survived && `Every state of that order survives the loss of any ${survived}.`
+      ? survived && `After each step of that order, the cluster survives the loss of any ${survived}.`
       : `The order may have exposed steps, because ${unplaced}.`;
   const isLeaderOpen = steps.some(
     ({ step, before }) => step.action === 'move-leader' && before.leaders[0] === undefined,

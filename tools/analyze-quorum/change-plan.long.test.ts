@@ -97,6 +97,21 @@ test.each([
   [{ plan: 'remove c; add c; promote c', down: ['c'] }, 3, /c is not known to be in sync/],
   // A member that is stopped for its removal does not return with a wait.
   [{ plan: 'stop a; wait; restart b; wait; remove a' }, 3, /node a is down/],
+  [
+    { system: 'mongodb', nodes: [{ id: 'a', role: 'primary' }, 'b', 'c'], plan: 'remove a' },
+    1,
+    /does not remove its leader/,
+  ],
+  [
+    {
+      system: 'mongodb',
+      nodes: [{ id: 'a', role: 'primary', priority: 10 }, 'b', 'c'],
+      settings: { w: 1 },
+      plan: 'move-leader b; restart c; wait; restart a',
+    },
+    4,
+    /can lose the latest writes/,
+  ],
   [{ system: 'consul', plan: 'add d; remove a; restart b' }, 3, /stops reads and writes/],
 ])('a plan is violated at its first bad step, and the better order holds: %j', async (input, step, reason) => {
   const request = { system: 'etcd', nodes: ['a', 'b', 'c'], ...input };

@@ -1,4 +1,5 @@
 /** Checks the caller's plan for one consensus group, or finds the safest order of a membership change. */
+
 import { plainMember } from '../../src/catalog/products/voting.ts';
 import { withSettings } from '../../src/deployment/deployment.ts';
 import { describedNodes, traitsOfNode } from '../../src/deployment/members.ts';
@@ -26,6 +27,7 @@ import { type Budget, subBudget } from '../../src/kernel/budget.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
 import { holdsIfExercised, type Requirement, violated } from '../../src/kernel/verdict.ts';
+import type { DescribedNode } from '../../src/runtime/schemas/cluster.ts';
 import { fieldsWithoutQuorums, type ReportWithoutQuorums } from './reports-without-quorums.ts';
 import type { QuorumRequest } from './schema.ts';
 
@@ -129,13 +131,14 @@ function groupOf(given: QuorumRequest, names: readonly string[], added: readonly
   const listed = new Map(
     describedNodes(given.plan === undefined ? { nodes: given.nodes } : given)?.map((node) => [node.id, node]),
   );
-  const nodes = names.map((id) => listed.get(id) ?? { id });
+  const nodes = names.map((id): DescribedNode => listed.get(id) ?? { id });
   const request = { ...given, nodes, membership_change: { from: [...names], to: [...names] } };
   const { system } = modelOf(request);
   const states = statesOf(system, request);
   const members = nodes.map((node, index) => ({
     ...plainMember(index, node.id),
     ...traitsOfNode(node, index, product),
+    priority: node.priority,
     state: states[index] ?? 'up',
   }));
   // A learner that is listed has already been added.
@@ -176,4 +179,11 @@ function failOnNoNodes(): never {
       plan: ['restart a', 'wait', 'restart b'],
     }),
   });
+}
+
+/** A product that changes one voter at a time passes through these states, and not through a joint quorum. */
+export function exposedChecks({ steps }: ChangeOrder): Record<string, false> {
+  return Object.fromEntries(
+    steps.flatMap(({ exposedTo }) => exposedTo.map(({ kind }) => [`survives_${kind}_loss`, false])),
+  );
 }

@@ -30,7 +30,7 @@ import { defined } from '../../src/kernel/defined.ts';
 import type { WithVerdict } from '../../src/kernel/verdict.ts';
 import type { Draw } from '../../src/runtime/registry/define-tool.ts';
 import { isCustomized } from './brief-report.ts';
-import { orderOfChange, reportOfPlan } from './change-plan.ts';
+import { exposedChecks, orderOfChange, reportOfPlan } from './change-plan.ts';
 import { availabilityOf, describeAvailability, describeDurability } from './describe-availability.ts';
 import { asksForLoad, describeStrategy, isStrategyOptional, strategyOf } from './describe-strategy.ts';
 import type { QuorumFindings } from './findings.ts';
@@ -129,7 +129,7 @@ function assemble(request: QuorumRequest, findings: QuorumFindings): QuorumResul
   const { membership } = model;
   return {
     ...verdictOf(request, findings),
-    checks: checksOf(request, findings),
+    checks: { ...checksOf(request, findings), ...(request.product && order && exposedChecks(order)) },
     ...describeStrategy(model.system, strategy, request),
     node_count: model.system.nodes.length,
     formula: model.formula,

@@ -15,6 +15,7 @@ import { declineUnmodeledChange } from '../../src/deployment/survival/product-ch
 import { usualSize } from '../../src/deployment/survival/product-model.ts';
 import { topicsOf } from '../../src/deployment/survival/requirements.ts';
 import { assumingVerdict } from '../../src/deployment/survival/verdict.ts';
+import { splitTimers } from '../../src/deployment/timers.ts';
 import { decisiveAmong, requireModeled, volatileSettingsOf } from '../../src/deployment/unmodeled-settings.ts';
 import { describeVolatile, listSettings, unusedSettings } from '../../src/deployment/wording.ts';
 import { changesMembers } from '../../src/engines/audit/plan/plan-model.ts';
@@ -202,7 +203,10 @@ function classifySettings(request: QuorumRequest, budget: Budget): Adjustments<Q
   const volatile = volatileSettingsOf(product).filter((name) => !weakening.includes(name));
   // These settings decide which nodes are voters, but not what an outage of given voters does.
   const cleanup = decide(['voter cleanup']).flatMap(({ name, topic }) => (topic === 'voter cleanup' ? name : []));
-  const harmless = Object.keys(omitSettings(product.otherSettings, [...weakening, ...volatile, ...cleanup]));
+  // The timers bound the pauses of a plan.
+  const hasSteps = (request.plan ?? request.membership_change) !== undefined;
+  const timers = hasSteps ? Object.keys(splitTimers(product.detector, product.otherSettings).timers) : [];
+  const harmless = Object.keys(omitSettings(product.otherSettings, [...weakening, ...volatile, ...cleanup, ...timers]));
   return [
     {
       conditions: [

@@ -112,7 +112,10 @@ function restartSteps({ restart }: Audit, drain: Answer | undefined): Text[] {
 
 function openWithPlan({ outcome, remedy }: Answer, asked: Check, audit: Audit, checks: readonly Check[]): Opening {
   const lists = asked.status === 'holds' ? unprovenLists(audit) : '';
-  const others = describeOtherChecks(checks.filter((each) => each !== asked));
+  const others = describeOtherChecks(
+    checks.filter((each) => each !== asked),
+    'Before the first step, the',
+  );
   return { outcome: joinText([outcome, ...others, lists && `This covers ${lists}.`]), remedy };
 }
 
@@ -129,9 +132,12 @@ function headingOf(checks: readonly Check[], status: 'holds' | 'violated', predi
 }
 
 /** The requested checks that did not fail, as sentences. */
-function describeOtherChecks([, ...requested]: readonly Check[]): string[] {
+function describeOtherChecks([, ...requested]: readonly Check[], start = 'The'): string[] {
   const [met, unknown] = [subjectsOf(requested, 'holds'), subjectsOf(requested, 'unknown')];
-  return present([met && `The requirement of ${met} is met.`, unknown && `The result for ${unknown} is unknown.`]);
+  return present([
+    met && `${start} requirement of ${met} is met.`,
+    unknown && `${start} result for ${unknown} is unknown.`,
+  ]);
 }
 
 /** Follows a heading, and ends with a period. */

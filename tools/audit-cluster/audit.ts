@@ -5,7 +5,7 @@ import { createNameResolver } from '../../src/deployment/domain-names.ts';
 import { flagInvalidTimers } from '../../src/deployment/failover.ts';
 import { parseSteps } from '../../src/deployment/plan/read-steps.ts';
 import type { ClusterStatus } from '../../src/deployment/read-status.ts';
-import { splitTimers } from '../../src/deployment/timers.ts';
+import { settingNamed, splitTimers } from '../../src/deployment/timers.ts';
 import { decisiveAmong } from '../../src/deployment/unmodeled-settings.ts';
 import {
   type CurrentRisk,
@@ -112,10 +112,13 @@ function sortSettings(
     for (const name of Object.keys(splitTimers(product.detector, product.otherSettings).timers)) decisive.add(name);
   const all = new Set([...unmodeledSettings.values()].flatMap(Object.keys));
   const volatile = new Set([...unmodeledSettings].flatMap(([id, settings]) => volatileSettings(id, settings)));
+  const boundsPauses = (name: string): boolean =>
+    (request.plan ?? request.drain) !== undefined &&
+    products.some(({ detector }) => detector && settingNamed(detector, name));
   return {
     decisiveSettings: [...decisive],
     volatileSettings: [...volatile],
-    unusedSettings: [...all].filter((name) => !decisive.has(name) && !volatile.has(name)),
+    unusedSettings: [...all].filter((name) => !decisive.has(name) && !volatile.has(name) && !boundsPauses(name)),
   };
 }
 

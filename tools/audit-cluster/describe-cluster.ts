@@ -67,7 +67,7 @@ export function describeNow(audit: Audit): { readonly subject: string; readonly 
   const state = [worst, ...others.map(capitalize)].join('. ');
   const nodeCount = listed.length === 0 ? '' : `, ${plural(listed.length, 'node')}`;
   const size =
-    groups.length > 1 && listed.length === nodes.length && groups.some(({ name }) => name !== '')
+    groups.length > products.length && listed.length === nodes.length && groups.some(({ name }) => name !== '')
       ? `, ${countGroups(groups)}`
       : '';
   return {

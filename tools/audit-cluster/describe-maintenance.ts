@@ -5,7 +5,6 @@ import { describeExposure, describePauses, describePlan, premisesOf } from '../.
 import { describeWait } from '../../src/deployment/plan/judge-plan.ts';
 import { listNames } from '../../src/deployment/wording.ts';
 import type { Cluster } from '../../src/engines/audit/cluster.ts';
-import type { DomainKind } from '../../src/engines/audit/impact.ts';
 import { fails, isExposed } from '../../src/engines/audit/plan/check-plan.ts';
 import type { BlockedDomain } from '../../src/engines/audit/plan/free-domains.ts';
 import { type Answer, mergeAdditions, present } from '../../src/kernel/answer.ts';
@@ -20,7 +19,7 @@ const LISTED = { batches: 6, hosts: 12, moves: 3 };
 
 export function describeMaintenance(maintenance: Maintenance, { cluster }: Audit): Answer {
   const { plan, drain, blocked, assumedNames } = maintenance;
-  const moves = blocked.map((each) => describeMove(each, cluster, drain?.kind ?? 'host'));
+  const moves = blocked.map((each) => describeMove(each, cluster));
   const listed = [...new Set(moves)].slice(0, LISTED.moves).join(' ');
   if (drain === undefined) {
     const answer = describePlan(plan);
@@ -76,7 +75,7 @@ function namesOf(blocked: readonly BlockedDomain[]): string[] {
 function remedyOfFailure({ plan }: Maintenance): string {
   return plan.steps.at(-1)?.impact.outcome === 'may_lose_writes'
     ? 'No order was found that avoids this: make writes wait for a replica that stays up.'
-    : 'No order was found that works: bring every member in sync first, and check the final members.';
+    : 'No order was found that works. It may need every member in sync, an automatic failover, or a new capture after each batch.';
 }
 
 function describeBatches(
@@ -85,10 +84,7 @@ function describeBatches(
   movesLeaders: boolean,
 ): string {
   const count = batches.flat().length;
-  const proof =
-    batches.length === lowerBound
-      ? `the fewest ${movesLeaders ? 'with the current leaders' : 'possible'}`
-      : `at least ${lowerBound} are needed`;
+  const proof = batches.length === lowerBound ? 'the fewest possible' : 'not proven to be the fewest';
   const size = batches.length === 1 ? '1 batch' : `${batches.length} batches (${proof})`;
   const isShort = batches.length <= LISTED.batches && count <= LISTED.hosts;
   const order = batches.map((batch) => formatList(batch.map(({ name }) => name))).join(', then ');
@@ -100,19 +96,22 @@ function describeBatches(
 
 /** One or two sentences. */
 function describeMove(
-  { domain, withoutSpare, misplaced, relocations }: BlockedDomain,
+  { domain, kind, withoutSpare, misplaced, relocations }: BlockedDomain,
   { nodes }: Cluster,
-  kind: DomainKind,
 ): string {
   const lagging = nodes.flatMap(({ name, state }) => (state === 'up' ? [] : name));
   if (withoutSpare.some(({ missingReplicas }) => missingReplicas > 0))
-    return `First bring ${lagging.length === 0 ? 'every replica' : listNames(lagging)} back in sync, then audit again.`;
+    return `First bring ${lagging.length === 0 ? 'every replica' : listNames(lagging)} back in sync or add a replica, then audit again.`;
   if (withoutSpare.length > 0)
     return `To free ${domain.name}, add a replica or voter to ${countGroups(withoutSpare)}, which ${withoutSpare.length === 1 ? 'needs' : 'need'} a node there for every write.`;
+  const used = new Set(misplaced.flatMap(({ conditions }) => conditions.flatMap((each) => each.nodes)));
+  const holders = domain.nodes.flatMap((node) => (used.has(node) ? (nodes[node]?.name ?? '') : []));
   const moves = [
     ...(misplaced.length === 0
       ? []
-      : [`${misplaced.length === 1 ? 'a replica' : 'replicas'} of ${countGroups(misplaced)} to another ${kind}`]),
+      : [
+          `${misplaced.length === 1 ? 'a replica' : 'replicas'} of ${countGroups(misplaced)} from node ${listNames(holders, 'or')} to a ${kind} that has fewer of them`,
+        ]),
     ...[...Map.groupBy(relocations, ({ to }) => to)].map(([to, own]) => {
       const names = own.map(({ node }) => nodes[node]?.name ?? '');
       const apart = own.length === 1 ? `a new ${kind}` : `a new ${kind} each`;
@@ -134,7 +133,7 @@ export function drainReport({ plan, drain, blocked }: Maintenance, { cluster }: 
     batches: batches.map((batch) => batch.map(({ name }) => name)),
     ...defined({ wait_for: describeWait(present(plan.subject.products)) }),
     ...(blocked.length > 0 && {
-      blocked: blocked.map((each) => ({ name: each.domain.name, remedy: describeMove(each, cluster, kind) })),
+      blocked: blocked.map((each) => ({ name: each.domain.name, remedy: describeMove(each, cluster) })),
     }),
   };
 }

@@ -32,6 +32,7 @@ export function handleAuditCluster(
   );
   const maintenance = decidedMaintenance(result, checks);
   const { cluster, losses, ifDown, restart } = result;
+  const isAsked = (request.plan ?? request.drain) !== undefined;
   const kinds = reportedKinds(result, request);
   const limit = request.response_format === 'detailed' ? undefined : LISTED_MAX;
   return {
@@ -49,7 +50,8 @@ export function handleAuditCluster(
     })),
     losses: kinds.flatMap((kind) => losses[kind].map((loss) => ({ kind, name: loss.name, ...impactRow(loss) }))),
     ...defined({ restart: restart && describeRestart(cluster, restart, result.products) }),
-    ...(maintenance && defined({ drain: drainReport(maintenance, result), plan: planReport(maintenance.plan) })),
+    ...(maintenance &&
+      defined({ drain: drainReport(maintenance, result), plan: isAsked ? planReport(maintenance.plan) : undefined })),
     draw: drawCluster(() =>
       maintenance === undefined ? 'the call has neither a drain nor a plan' : planDiagram(maintenance.plan),
     ),

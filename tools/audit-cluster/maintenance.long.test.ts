@@ -144,7 +144,9 @@ describe('a node pool', () => {
 
   test('a misplaced partition needs only a replica to move', async () => {
     const { summary } = await resultOf({ ...example('kafka'), drain: 'zone' });
-    expect(summary).toContain('move a replica of partition payments-1 to another zone');
+    expect(summary).toContain(
+      'move a replica of partition payments-1 from node 1 or 4 to a zone that has fewer of them',
+    );
   });
 });
 
@@ -207,6 +209,9 @@ describe('a leader that moves', () => {
     [asynchronous, 'move-leader pg2; restart pg1; wait; restart pg2', 4],
     [asynchronous, 'restart pg2; move-leader pg2', 2],
     [synchronous, 'restart pg1, pg3', undefined],
+    [synchronous, 'move-leader pg3; restart pg1', 1],
+    [synchronous, 'restart pg2; wait; move-leader pg2; restart pg1', 3],
+    [`${asynchronous}\npause: true`, 'move-leader pg2; restart pg1', undefined],
     // While pg2 is away, pg3 becomes the synchronous standby.
     [synchronous, 'restart pg2; wait; restart pg1, pg3', 3],
   ])('takes its role along: %#', async (text, plan, failed) => {
@@ -215,22 +220,63 @@ describe('a leader that moves', () => {
     if (failed) expect((await resultOf({ text, plan: stepsOf(report.plan.better_order) })).verdict).toBe('holds');
   });
 
-  test.each([asynchronous, synchronous])('is switched over before its host is drained: %#', async (text) => {
-    const { verdict, plan } = await resultOf({ text, drain: 'host' });
-    expect([verdict, stepsOf(plan.steps).slice(-3)]).toEqual([
-      'holds',
-      [expect.stringMatching(/^move-leader pg/), expect.stringMatching(/^drain 10.0.1.1/), 'wait'],
+  test('is switched over before its host is drained', async () => {
+    const { verdict, plan } = await resultOf({ text: asynchronous, drain: 'host' });
+    expect(verdict).toBe('holds');
+    expect(stepsOf(plan.steps).join('; ')).toMatch(
+      /^drain 10.0.1.(\d); wait; move-leader pg\1; drain 10.0.1.1.*; wait$/,
+    );
+  });
+
+  test('is drained alone if the synchronous standby may have changed', async () => {
+    const { verdict, plan } = await resultOf({ text: synchronous, drain: 'host' });
+    expect([verdict, stepsOf(plan.steps).filter((step) => /move|,/.test(step))]).toEqual(['holds', []]);
+  });
+
+  test('pauses writes for the timers of the captured configuration, or of the settings', async () => {
+    const plan = 'move-leader pg2';
+    const usual = await resultOf({ text: asynchronous, plan });
+    const captured = await resultOf({ text: `${asynchronous}\nttl: 120`, plan });
+    const given = await resultOf({ text: asynchronous, plan, settings: { ttl: 120 } });
+    expect([captured, given].map((each) => Number(each.plan.pause_ms) - Number(usual.plan.pause_ms))).toEqual([
+      90_000, 90_000,
     ]);
+    expect(captured.summary + given.summary).not.toMatch(/not used|not read/);
   });
 });
 
 test('a host with two of three Redis masters is drained after their switchovers', async () => {
   const { verdict, plan } = await resultOf({ ...example('redis'), drain: 'host' });
-  expect([verdict, stepsOf(plan.steps).slice(-4)]).toEqual([
+  const steps = stepsOf(plan.steps);
+  const at = steps.indexOf('drain 10.0.0.1');
+  expect([verdict, steps.slice(at - 2, at)]).toEqual([
     'holds',
-    ['move-leader 10.0.0.2:7001', 'move-leader 10.0.0.3:7000', 'drain 10.0.0.1', 'wait'],
+    ['move-leader 10.0.0.2:7001', 'move-leader 10.0.0.3:7000'],
   ]);
   expect((await resultOf({ ...example('redis'), plan: 'drain 10.0.0.1' })).verdict).toBe('violated');
+});
+
+test('a Redis Cluster on six hosts takes two batches', async () => {
+  const text = readFileSync(join(EXAMPLES, 'redis/cluster-nodes.txt'), 'utf8').replaceAll(
+    /10\.0\.0\.(\d):700(\d)/g,
+    '10.0.$2.$1:7000',
+  );
+  expect(await resultOf({ text, drain: 'host' })).toMatchObject({
+    verdict: 'holds',
+    drain: { batch_count: 2, proven_minimal: true },
+  });
+});
+
+test('a host without a member may be drained, and a host that is not ready leaves the drain open', async () => {
+  expect((await resultOf({ ...example('etcd'), plan: 'drain worker-4; drain worker-1' })).verdict).toBe('holds');
+  const files = ['member-list', 'endpoint-status', 'pods', 'nodes'].map((name) =>
+    readFileSync(join(EXAMPLES, `etcd/${name}.txt`), 'utf8'),
+  );
+  const text = files.join('\n').replace('worker-3   Ready   ', 'worker-3   NotReady');
+  expect(await resultOf({ text, drain: 'host' })).toMatchObject({
+    verdict: 'unknown',
+    summary: expect.stringContaining('etcd-2'),
+  });
 });
 
 test('a new member has the zone that the input gives it', async () => {

@@ -1,15 +1,17 @@
 /** Checks the caller's plan, or plans the drain of all hosts or zones. */
+
 import { type JudgedPlan, judgePlan, SEARCH_STEPS, statusOf } from '../../src/deployment/plan/judge-plan.ts';
 import { lossesOf, subjectOfStatus } from '../../src/deployment/plan/plan-subject.ts';
 import { parseSteps, resolveSteps } from '../../src/deployment/plan/read-steps.ts';
 import type { ClusterStatus } from '../../src/deployment/read-status.ts';
 import { listNames } from '../../src/deployment/wording.ts';
 import type { ClusterNode } from '../../src/engines/audit/cluster.ts';
-import { type DomainKind, failureDomains } from '../../src/engines/audit/impact.ts';
+import { DOMAIN_KINDS, type DomainKind, failureDomains } from '../../src/engines/audit/impact.ts';
 import { checkPlan, createChecker, fails } from '../../src/engines/audit/plan/check-plan.ts';
 import { type DrainPlan, planDrain } from '../../src/engines/audit/plan/drain-plan.ts';
 import { type BlockedDomain, freeDomains } from '../../src/engines/audit/plan/free-domains.ts';
 import { nodesOf } from '../../src/engines/audit/plan/plan-model.ts';
+import { present } from '../../src/kernel/answer.ts';
 import { type Budget, subBudget } from '../../src/kernel/budget.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { arg, text } from '../../src/kernel/text.ts';
@@ -36,7 +38,7 @@ export function planMaintenance(
   earlier?: Maintenance,
 ): Maintenance | undefined {
   const { plan, survive = [], no_write_loss: keepsWrites } = request;
-  if (plan !== undefined && request.drain !== undefined) failOnBoth();
+  rejectOtherOutages(request);
   const kind = request.drain ?? (plan === undefined && sharesHosts(status, request) ? 'host' : undefined);
   if (kind === undefined && plan === undefined) return undefined;
   const written = parseSteps(plan ?? []);
@@ -48,21 +50,24 @@ export function planMaintenance(
     losses: kinds.flatMap((each) => lossesOf(cluster, each)),
     keepsWrites,
   });
-  const unplaced = unplacedAmong(cluster.nodes, kind === undefined ? kinds : [kind, ...kinds]);
   const conclude = (result: Omit<Maintenance, 'status' | 'unplaced'>, isPartial = false): Maintenance => {
     const found = result.blocked.length > 0 ? 'violated' : statusOf(result.plan.steps);
     const touchesUnknownLoad = result.plan.steps.some(
       ({ step }) =>
         step.action === 'stop' && nodesOf(step).some((node) => cluster.nodes[node]?.hasUnknownLoad === true),
     );
+    const isVague = result.plan.steps.some(
+      ({ impact, state }) => impact.outcome === 'unknown' && state.maybeDown.length > 0,
+    );
+    const unplaced = unplacedAmong(cluster.nodes, [...present([kind]), ...kinds, ...(isVague ? DOMAIN_KINDS : [])]);
     const isOpen = isPartial || touchesUnknownLoad || unplaced !== undefined || cluster.isIncomplete;
     return { ...result, unplaced, status: found === 'holds' && isOpen ? 'unknown' : found };
   };
   if (kind === undefined) {
-    const { steps, assumedNames } = resolveSteps(subject.model, written);
+    const { steps, assumedNames } = resolveSteps(subject.model, written, status.places);
     const judged = judgePlan(subject, checker, steps, budget);
     const stuck = judged.steps.some(fails) ? (judged.reordering?.blocked ?? []) : [];
-    return conclude({ plan: judged, blocked: freeDomains(cluster, 'host', stuck), assumedNames });
+    return conclude({ plan: judged, blocked: freeDomains(cluster, stuck), assumedNames });
   }
   const domains = failureDomains(cluster, kind).filter(({ nodes }) =>
     nodes.some((node) => cluster.nodes[node]?.state !== 'down'),
@@ -75,7 +80,7 @@ export function planMaintenance(
           checker,
           drain.steps.map(({ step }) => step),
         );
-  const blocked = earlier?.blocked ?? freeDomains(cluster, kind, drain.blocked);
+  const blocked = earlier?.blocked ?? freeDomains(cluster, drain.blocked);
   const isPartial = drain.batches.flat().length + blocked.length < domains.length;
   return conclude(
     { plan: { subject, checker, steps }, drain: { ...drain, kind }, blocked, assumedNames: [] },
@@ -99,11 +104,16 @@ function unplacedAmong(nodes: readonly ClusterNode[], kinds: readonly DomainKind
   return lacking.find(({ names }) => names !== '');
 }
 
-function failOnBoth(): never {
-  return fail('input/conflict', {
-    message: 'plan and drain are both given',
-    path: 'drain',
+/** These arguments would seem to apply to the steps. */
+function rejectOtherOutages(request: AuditRequest): void {
+  const [asked, other] = (['plan', 'drain', 'down', 'failure_tolerance'] as const).filter(
+    (name) => request[name] !== undefined,
+  );
+  if ((asked !== 'plan' && asked !== 'drain') || other === undefined) return;
+  fail('input/conflict', {
+    message: `${asked} and ${other} are both given`,
+    path: other,
     expected: 'one of them',
-    nextStep: text`Pass ${arg('drain', 'host')} to get a plan, or ${arg('plan')} to check your own.`,
+    nextStep: text`Omit ${arg(other)}. A plan can begin with a stop, and ${arg('survive', ['node'])} requires each state to survive one more failure.`,
   });
 }

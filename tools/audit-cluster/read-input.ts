@@ -14,7 +14,7 @@ import { failOnUnreadable } from './unreadable-input.ts';
 const CHARACTERS_MAX = 64_000_000;
 
 export function readInput(
-  { paths = [], text, settings = {}, zones = {}, plan = [] }: AuditRequest,
+  { paths = [], text, settings = {}, zones = {}, plan, drain }: AuditRequest,
   files: TextFiles,
 ): ClusterStatus {
   if (paths.length === 0 && text === undefined) {
@@ -30,7 +30,12 @@ export function readInput(
     ...(text === undefined ? [] : [createSource('text', inputText(text, true, 'the text'))]),
   ];
   const locations = Object.entries(zones).map(([name, zone]) => ({ name, zone }));
-  const status = readClusterStatus(sources, settings, locations, newcomersOf(parseSteps(plan)));
+  const status = readClusterStatus(
+    sources,
+    settings,
+    locations,
+    (plan ?? drain) === undefined ? undefined : { newNames: newcomersOf(parseSteps(plan ?? [])) },
+  );
   return status ?? failOnUnreadable(sources, text === undefined ? 'paths' : 'text');
 }
 

@@ -142,8 +142,8 @@ export const auditReportSchema = z.object({
         .describe('Those that cannot be drained even alone.'),
     })
     .optional()
-    .describe('With drain, or if hosts have several nodes: a drain that stops nothing. Its steps are in plan.'),
-  plan: planSchema.optional().describe("The steps of the drain, or of the caller's plan."),
+    .describe('With drain, or if hosts have several nodes: a drain that stops nothing.'),
+  plan: planSchema.optional().describe("With drain or plan: the steps of the drain, or of the caller's plan."),
   ...clusterPictureFields,
   incomplete: sentences.describe(
     'Why the input is incomplete or contradictory. If there is any reason, no loss is safe.',

@@ -43,6 +43,8 @@ export interface Product extends Partial<Facets> {
   readonly leaderControl?: LeaderControl;
   /** The settings with which a commit waits for the first standbys that respond, instead of chosen ones. */
   readonly quorumCommit?: SettingValues;
+  /** A setting that a design writes in such a form. The caller's own spelling of it may mean chosen standbys. */
+  readonly designsQuorumCommit?: string;
   readonly timeoutGuides?: readonly TimeoutGuide[];
   readonly runbookScope?: RunbookScope;
   /** Other products to which a facet also applies. For example, PostgreSQL uses Patroni's elections facet. */

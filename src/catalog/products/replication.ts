@@ -303,6 +303,8 @@ export interface Reconfiguration {
   readonly catchesUpFirst?: true;
   /** If such a member stays a learner until an operator promotes it: the number of learners that may exist. */
   readonly learnersMax?: number;
+  /** True if the product rejects the removal of its leader. */
+  readonly keepsLeader?: true;
   /** True if the product rejects an addition while a voter is down. */
   readonly addsOnlyIfHealthy?: true;
   /** The first releases that accept such an addition if the running voters form a majority of the enlarged cluster. */

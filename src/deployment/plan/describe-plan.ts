@@ -19,15 +19,22 @@ export function describePlan(plan: JudgedPlan): Answer {
   const { subject, checker, steps, reordering } = plan;
   const last = steps.at(-1) as CheckedStep;
   const better = reordering?.steps;
-  const order =
-    better && `${fails(last) ? 'This order works' : 'This order is safer'}: ${listSteps(better, 'better_order')}`;
+  const isSure = better?.every(({ impact }) => impact.outcome !== 'unknown');
+  const claim = isSure
+    ? fails(last)
+      ? 'works'
+      : 'is safer'
+    : 'may work, although the input does not show enough to confirm it';
+  const order = better && `This order ${claim}: ${listSteps(better, 'better_order')}`;
   const remedy =
     order && present([order, better.some(isExposed) ? `In it, ${describeExposure(plan, better)}.` : '']).join(' ');
   if (fails(last)) return { outcome: describeFailure(plan, last), remedy, conditions: premisesOf(plan) };
   const kept = checker.survival.keepsWrites ? ', or can lose an acknowledged write' : '';
   const survived = [...new Set(checker.survival.losses.map(({ kind }) => kind))];
   const further =
-    survived.length === 0 ? '' : ` Each state also survives the loss of any ${formatList(survived, 'or')}.`;
+    survived.length === 0
+      ? ''
+      : ` The state after each step also survives the loss of any ${formatList(survived, 'or')}.`;
   return {
     outcome: steps.some(isExposed)
       ? `The plan does not meet the requirement: ${describeExposure(plan, steps)}. Without a further failure, no step stops writes.`
@@ -91,6 +98,8 @@ function describeRejection({ model, products }: PlanSubject, { step }: CheckedSt
     too_many_learners: `${title} by default allows only ${plural(model.voting?.learnersMax ?? 0, 'learner')} at a time`,
     too_many_voters: `${title} allows at most ${model.voting?.votersMax} voters`,
     not_in_sync: `${name} is not known to be in sync at that point`,
+    not_synchronous: `${title} switches over only to a synchronous standby, and ${name} may not be one at that point`,
+    is_leader: `${title} does not remove its leader`,
     cannot_lead: `${name} cannot lead: it has no data, has no vote, or is never promoted`,
   };
   return reasons[rejection];
@@ -147,8 +156,9 @@ export function premisesOf({ subject: { model }, steps }: JudgedPlan): string[] 
     steps.some(({ step }) => step.verb === 'drain')
       ? 'Assumed: a drained pod returns with its data, on a host that no later step drains.'
       : '',
-    lagging.length === 0
-      ? ''
-      : `No step counts on ${listNames(lagging)}, which ${lagging.length === 1 ? 'is' : 'are'} down or behind now.`,
+    lagging.length > 0 ||
+    model.cluster.groups.some(({ missingReplicas }) => missingReplicas > 0 && !steps.at(-1)?.state.isReconfigured)
+      ? `No step counts on what is down or behind now${lagging.length === 0 ? '' : ` (${listNames(lagging)})`}, so a wait can end without it.`
+      : '',
   ]);
 }

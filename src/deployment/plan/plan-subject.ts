@@ -80,7 +80,7 @@ function votingRulesOf(
   product: DeployedProduct | undefined,
   { name, kind }: Pick<ReplicaGroup, 'name' | 'kind'>,
 ): Omit<VotingGroup, 'led' | 'newcomers' | 'replaces'> {
-  const { catchesUpFirst, learnersMax, addsOnlyIfHealthy } = product?.reconfiguration ?? {};
+  const { catchesUpFirst, learnersMax, addsOnlyIfHealthy, keepsLeader } = product?.reconfiguration ?? {};
   const isManual = product === undefined || learnersMax !== undefined;
   return {
     groupsWith: (members) => {
@@ -91,6 +91,7 @@ function votingRulesOf(
     learnersMax: learnersMax ?? Number.POSITIVE_INFINITY,
     votersMax: product?.votersMax ?? Number.POSITIVE_INFINITY,
     addsOnlyIfHealthy: addsOnlyIfHealthy === true,
+    keepsLeader: keepsLeader === true,
   };
 }
 

@@ -70,8 +70,13 @@ export interface ResolvedSteps {
   readonly assumedNames: readonly string[];
 }
 
-export function resolveSteps(model: PlanModel, written: readonly WrittenStep[]): ResolvedSteps {
-  const resolve = createNameResolver(model.cluster);
+/** `places` are further hosts and zones, on which a step has no effect. */
+export function resolveSteps(
+  model: PlanModel,
+  written: readonly WrittenStep[],
+  places: ReadonlySet<string> = new Set(),
+): ResolvedSteps {
+  const resolve = createNameResolver(model.cluster, places);
   const assumed = new Set<string>();
   let state = initialState(model);
   const steps = written.map((each, at): Step => {

@@ -67,6 +67,10 @@ export interface GroupMember {
   readonly isSynchronous?: boolean;
   /** False if the member is never promoted, e.g. with priority 0. */
   readonly canLead?: boolean;
+  /** True if an operator can promote it, although no failover does. */
+  readonly canSwitchOver?: boolean;
+  /** A member takes the leadership over from one with a lower priority. */
+  readonly priority?: number | undefined;
 }
 
 export interface ReplicaGroup {

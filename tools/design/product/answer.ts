@@ -149,7 +149,7 @@ function describeChanges({ problem, design }: ProductFindings, isPartial: boolea
   if (steps.length === 0) return unmet.length > 0 ? keepsWrites : undefined;
   const subject = problem.problem_type in TOOLS ? `the replication of ${product.title}` : product.title;
   // With targets, the answer names other nearest designs too.
-  const partial = hasTargets(problem) ? 'For this design' : 'For the closest design';
+  const partial = hasTargets(problem) ? 'For the returned design' : 'For the closest design';
   const purpose = isPartial || unmet.length > 0 ? partial : `For ${subject} to meet the requirements`;
   return present([`${purpose}, ${steps.join(', and ')}.`, unmet.length > 0 ? keepsWrites : '']).join(' ');
 }

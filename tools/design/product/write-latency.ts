@@ -30,7 +30,8 @@ export function acknowledgmentsOf(problem: SizedProblem): Acknowledgments | unde
   if (protocol === 'isr-log') return { ...set, count: acks === 'all' ? replicas - 1 : 0, areNearest: false };
   if (protocol !== 'primary-backup') return undefined;
   const count = mode === 'asynchronous' ? 0 : Math.min(replicas - 1, Number(acks ?? 1));
-  const { quorumCommit = {} } = productById(product.id);
-  const areNearest = Object.entries(quorumCommit).some(([name, value]) => product.values[name] === value);
+  const { quorumCommit = {}, designsQuorumCommit: designed } = productById(product.id);
+  const isDesigned = designed !== undefined && product.stated[designed]?.spelling === undefined;
+  const areNearest = isDesigned || Object.entries(quorumCommit).some(([name, value]) => product.values[name] === value);
   return { ...set, count, areNearest };
 }

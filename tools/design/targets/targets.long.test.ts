@@ -188,3 +188,10 @@ test('the command line takes durations and a list of clients', async () => {
   expect([verdict, path.latency_ms.max]).toEqual(['violated', 59]);
   expect(summary).toMatch(/latency of 20 ms.*RPO of 5000 ms/);
 });
+
+test('a design for PostgreSQL waits for the nearest standbys, because it writes ANY', async () => {
+  const sites = { 'us-east-1': 2, 'us-east-2': 2, 'us-west-2': 1 };
+  const problem = { problem_type: 'replication', system: 'postgresql', sites, max_write_latency_ms: 20, rpo_ms: 0 };
+  const { summary } = await toolCaller('solve_problem').resultOf(problem);
+  expect(summary).toMatch(/a write takes 11 ms/);
+});

@@ -88,7 +88,7 @@ export const replication: Replication = {
     mechanisms: () => ({ timers: 'mongodb' }),
     differs: `the primary serves all reads, from committed data${Number(w) === 0 ? ', and w=0 runs as w=1, which loses fewer writes' : ''}`,
   }),
-  reconfiguration: { catchesUpFirst: true },
+  reconfiguration: { catchesUpFirst: true, keepsLeader: true },
   facts: [
     fact(
       'https://www.mongodb.com/docs/manual/reference/write-concern/',

@@ -182,13 +182,15 @@ function addNode(
     seen === undefined ? 'unknown' : textAt(seen, 'health') === '0' ? 'down' : stateOf(stateName, isLagging);
   const role = isLeader ? 'primary' : isArbiter ? 'arbiter' : 'secondary';
   const index = nodes.push({ name, role, state, isLeader, address: hostOf(name) }) - 1;
+  const priority = Number(textAt(config, 'priority') ?? 1);
   return {
     ...plainMember(index, name),
     state,
     isLeader,
     holdsData: !isArbiter,
     votes: Number(Number(textAt(config, 'votes') ?? 1) > 0),
-    canLead: Number(textAt(config, 'priority') ?? 1) > 0,
+    canLead: priority > 0,
+    priority,
   };
 }
 

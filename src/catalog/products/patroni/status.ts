@@ -161,13 +161,14 @@ function addCluster(
         restartsLast: isLeader,
         address: hostOf(host),
       }) - 1;
-    const canLead = !isPaused && !/nofailover\W+true|failover_priority\W+0\b/i.test(tags);
+    const canSwitchOver = !/nofailover\W+true|failover_priority\W+0\b/i.test(tags);
     return {
       ...plainMember(index, name),
       state,
       isLeader,
       isStandbyLeader: isLeader && isStandbyCluster,
-      canLead,
+      canLead: canSwitchOver && !isPaused,
+      canSwitchOver,
       isSynchronous: /^(?:sync|quorum) standby$/.test(role),
     };
   });

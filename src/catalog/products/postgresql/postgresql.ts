@@ -11,6 +11,7 @@ export const postgresql: Product = {
   aliases: ['postgres', 'pg', 'pgsql', 'postgresql-streaming-replication'],
   // The runbooks use pg_promote(), which 12 introduced.
   versions: ['12', '18'],
+  designsQuorumCommit: 'num_sync',
   configuration,
   replication,
   recovery: RUNBOOKS.postgresql,

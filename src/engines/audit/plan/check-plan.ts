@@ -7,6 +7,7 @@ import {
   applyStep,
   initialState,
   nodesOf,
+  outranking,
   type PlanModel,
   type PlanState,
   type Rejection,
@@ -111,7 +112,13 @@ export function isExposed({ exposedTo }: Exposure): boolean {
 }
 
 /** The nodes that may hand over a role in this step. A node outside the led groups may lead some of its data. */
-export function handingOver(model: PlanModel, { step, before }: CheckedStep): number[] {
+export function handingOver(model: PlanModel, { step, before, state }: CheckedStep): number[] {
+  if (step.action === 'wait')
+    return model.ledGroups.flatMap(({ members }, group) =>
+      members
+        .flatMap(({ index }) => outranking(model, state, group, index))
+        .filter((node) => before.away[node] !== undefined),
+    );
   if (!/^(?:stop|remove|move-leader)$/.test(step.action)) return [];
   return nodesOf(step).filter((node) => {
     if (stateOfNode(model, before, node) === 'down' || before.seats[node] !== 'member') return false;

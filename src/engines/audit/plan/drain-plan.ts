@@ -1,12 +1,14 @@
 /** Plans the drain of hosts, zones or nodes: the fewest batches, each with its switchovers and its wait. */
+
 import type { Budget } from '../../../kernel/budget.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster, ReplicaGroup } from '../cluster.ts';
 import { planBatches } from '../restart-batches.ts';
 import { type CheckedStep, type Checker, checkPlan, fails, isExposed } from './check-plan.ts';
 import {
   initialState,
   type PlanModel,
   type PlanState,
+  rejectionOfSwitchover,
   type Step,
   stepOn,
   successorsIn,
@@ -17,7 +19,7 @@ import { reconfiguredCluster } from './state-impact.ts';
 
 export interface DrainPlan {
   readonly batches: readonly (readonly Target[])[];
-  /** With the roles where they are now, no plan has fewer batches. */
+  /** No plan has fewer batches. */
   readonly lowerBound: number;
   /** The targets whose drain stops a group even alone. */
   readonly blocked: readonly Target[];
@@ -33,7 +35,11 @@ interface Options {
 export function planDrain(checker: Checker, targets: readonly Target[], budget: Budget, options: Options): DrainPlan {
   const { verb, start = initialState(checker.model) } = options;
   const units = targets.map(({ nodes }) => nodes.filter((node) => start.seats[node] !== 'outside'));
-  const { batches: colors, lowerBound, blocked } = planBatches(clusterIn(checker.model, start), units, budget);
+  const {
+    batches: colors,
+    lowerBound,
+    blocked,
+  } = planBatches(withoutLeaderQuorums(checker.model, clusterIn(checker.model, start)), units, budget);
   const steps: CheckedStep[] = [];
   const batches: (readonly Target[])[] = [];
   const done = new Set<number>();
@@ -46,7 +52,7 @@ export function planDrain(checker: Checker, targets: readonly Target[], budget: 
     const checked = check(batch);
     return checked.some(fails) ? 2 : Number(checked.some(isExposed));
   };
-  // A host with too many leaders is free once they have moved.
+  // A host whose leader has no automatic failover is free once that leader has moved.
   const stuck = [...blocked.keys()].map((unit) => targets[unit] as Target);
   const freed = stuck.filter(
     (target) => switchovers(checker.model, start, [target], done).length > 0 && harmOf([target]) < 2,
@@ -80,11 +86,26 @@ function switchovers(model: PlanModel, state: PlanState, batch: readonly Target[
   const stopping = new Set(batch.flatMap(({ nodes }) => nodes));
   return model.ledGroups.flatMap((group, at) => {
     if (!group.canTransfer || !stopping.has(state.leaders[at] ?? -1)) return [];
-    const successors = successorsIn(model, state, group).filter(({ index }) => !stopping.has(index));
-    const synchronous = state.haveRolesMoved[at] ? undefined : successors.find(({ isSynchronous }) => isSynchronous);
-    const successor = synchronous ?? successors.find(({ index }) => done.has(index)) ?? successors[0];
+    const successors = successorsIn(model, state, group).filter(
+      ({ index }) => !stopping.has(index) && rejectionOfSwitchover(model, state, index) === undefined,
+    );
+    const [successor] = successors.toSorted(
+      (a, b) => (b.priority ?? 1) - (a.priority ?? 1) || Number(done.has(b.index)) - Number(done.has(a.index)),
+    );
     return successor === undefined ? [] : [stepOn(model, 'move-leader', successor.index)];
   });
+}
+
+/** No batch needs to contain a leader that can move, so a quorum of such leaders limits none. */
+function withoutLeaderQuorums({ ledGroups }: PlanModel, cluster: Cluster): Cluster {
+  const movable = new Set(
+    ledGroups
+      .flatMap(({ members, canTransfer }) => (canTransfer ? members.filter(({ isLeader }) => isLeader === true) : []))
+      .map(({ index }) => index),
+  );
+  const isOfLeaders = ({ members, conditions }: ReplicaGroup): boolean =>
+    members?.length === 0 && conditions.every(({ nodes }) => nodes.every((node) => movable.has(node)));
+  return { ...cluster, groups: cluster.groups.filter((group) => !isOfLeaders(group)) };
 }
 
 function clusterIn(model: PlanModel, state: PlanState): Cluster {

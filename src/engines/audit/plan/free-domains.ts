@@ -11,6 +11,7 @@ export interface Relocation {
 
 export interface BlockedDomain {
   readonly domain: Target;
+  readonly kind: DomainKind;
   readonly impact: Impact;
   /** The groups that even a single node of the domain stops. No move helps them. */
   readonly withoutSpare: readonly ReplicaGroup[];
@@ -22,7 +23,20 @@ export interface BlockedDomain {
 /** A larger domain gets a greedy choice of nodes. */
 const EXACT_NODES_MAX = 10;
 
-export function freeDomains(cluster: Cluster, kind: DomainKind, blocked: readonly Target[]): BlockedDomain[] {
+/** Omits a domain that is blocked only if the nodes of unknown state are down. */
+export function freeDomains(cluster: Cluster, blocked: readonly Target[]): BlockedDomain[] {
+  const isZone = ({ name }: Target): boolean => cluster.nodes.some(({ zone }) => zone === name);
+  return (['zone', 'host'] as const).flatMap((kind) =>
+    freeKind(
+      cluster,
+      kind,
+      blocked.filter((each) => isZone(each) === (kind === 'zone')),
+    ),
+  );
+}
+
+function freeKind(cluster: Cluster, kind: DomainKind, blocked: readonly Target[]): BlockedDomain[] {
+  if (blocked.length === 0) return [];
   const evaluate = createLossEvaluator(cluster);
   const stoppedBy = (nodes: readonly number[]): ReplicaGroup[] => {
     const { loses_data: lost, stops_reads: unreadable, stops_writes: unwritable } = evaluate(nodes).groups;
@@ -41,18 +55,20 @@ export function freeDomains(cluster: Cluster, kind: DomainKind, blocked: readonl
     if (to !== undefined) occupants.set(to, [...nodes, node]);
     return { node, to };
   };
-  return blocked.map((domain) => {
-    const { name, nodes } = domain;
-    const result = { domain, impact: evaluate(nodes), withoutSpare: [], misplaced: [], relocations: [] };
-    const withoutSpare = [...new Set(nodes.flatMap((node) => stoppedBy([node])))];
-    if (withoutSpare.length > 0) return { ...result, withoutSpare };
-    const movable = stoppedBy(nodes).filter(isMovable);
-    const forAll = fewestToMove(nodes, (rest) => stoppedBy(rest).length === 0);
-    // A pod changes its host without copying data, but not its zone.
-    const misplaced = kind === 'zone' || movable.length <= forAll.length ? movable : [];
-    const moved = misplaced.length === 0 ? forAll : fewestToMove(nodes, (rest) => stoppedBy(rest).every(isMovable));
-    return { ...result, misplaced, relocations: moved.map((node) => relocate(node, name)) };
-  });
+  return blocked
+    .filter(({ nodes }) => stoppedBy(nodes).length > 0)
+    .map((domain) => {
+      const { name, nodes } = domain;
+      const result = { domain, kind, impact: evaluate(nodes), withoutSpare: [], misplaced: [], relocations: [] };
+      const withoutSpare = [...new Set(nodes.flatMap((node) => stoppedBy([node])))];
+      if (withoutSpare.length > 0) return { ...result, withoutSpare };
+      const movable = stoppedBy(nodes).filter(isMovable);
+      const forAll = fewestToMove(nodes, (rest) => stoppedBy(rest).length === 0);
+      // A pod changes its host without copying data, but not its zone.
+      const misplaced = kind === 'zone' || movable.length <= forAll.length ? movable : [];
+      const moved = misplaced.length === 0 ? forAll : fewestToMove(nodes, (rest) => stoppedBy(rest).every(isMovable));
+      return { ...result, misplaced, relocations: moved.map((node) => relocate(node, name)) };
+    });
 }
 
 function isMovable({ members, conditions }: ReplicaGroup): boolean {

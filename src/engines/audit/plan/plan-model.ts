@@ -28,6 +28,7 @@ export interface VotingGroup {
   readonly learnersMax: number;
   readonly votersMax: number;
   readonly addsOnlyIfHealthy: boolean;
+  readonly keepsLeader: boolean;
 }
 
 export type Action = 'stop' | 'start' | 'wait' | 'add' | 'add-learner' | 'promote' | 'remove' | 'move-leader';
@@ -69,7 +70,14 @@ export interface PlanState {
 }
 
 /** Why the product refuses a step. */
-export type Rejection = 'voter_away' | 'too_many_learners' | 'too_many_voters' | 'not_in_sync' | 'cannot_lead';
+export type Rejection =
+  | 'voter_away'
+  | 'too_many_learners'
+  | 'too_many_voters'
+  | 'not_in_sync'
+  | 'cannot_lead'
+  | 'not_synchronous'
+  | 'is_leader';
 
 export function nodesOf({ targets }: Step): number[] {
   return targets.flatMap(({ nodes }) => nodes);
@@ -103,6 +111,21 @@ export function initialState({ cluster, ledGroups, voting }: PlanModel): PlanSta
 
 /** `later` are the steps that follow. A node that they remove next is stopped for good. */
 export function applyStep(model: PlanModel, state: PlanState, step: Step, later: readonly Step[] = []): PlanState {
+  const next = changeState(model, state, step, later);
+  if (step.action === 'move-leader') return next;
+  const isOutranked = (leader: number | undefined, group: number): boolean =>
+    leader !== undefined && outranking(model, next, group, leader).length > 0;
+  return { ...next, leaders: next.leaders.map((leader, group) => (isOutranked(leader, group) ? undefined : leader)) };
+}
+
+/** The members that take the leadership over from `node` at some time, because of their priority. */
+export function outranking(model: PlanModel, state: PlanState, group: number, node: number): number[] {
+  const led = model.ledGroups[group] as LedGroup;
+  const { priority: own = 1 } = led.members.find(({ index }) => index === node) ?? {};
+  return successorsIn(model, state, led).flatMap(({ index, priority = 1 }) => (priority > own ? index : []));
+}
+
+function changeState(model: PlanModel, state: PlanState, step: Step, later: readonly Step[]): PlanState {
   const nodes = new Set(nodesOf(step));
   const set = <Value>(values: readonly Value[], value: Value): Value[] =>
     values.map((each, node) => (nodes.has(node) ? value : each));
@@ -120,13 +143,14 @@ export function applyStep(model: PlanModel, state: PlanState, step: Step, later:
     case 'start':
       return { ...state, away: away.map((each, node) => (nodes.has(node) && each === 'down' ? 'behind' : each)) };
     case 'wait': {
-      const returns = (node: number): boolean => (nodes.size === 0 ? !state.retired.includes(node) : nodes.has(node));
+      const returns = (node: number): boolean =>
+        step.targets.length === 0 ? !state.retired.includes(node) : nodes.has(node);
       const next = away.map((each, node) => (returns(node) ? undefined : each));
       return {
         ...state,
         away: next,
         seats: seats.map((seat, node) => (seat === 'joining' && returns(node) ? 'member' : seat)),
-        maybeDown: nodes.size === 0 ? [] : state.maybeDown,
+        maybeDown: step.targets.length === 0 ? [] : state.maybeDown,
       };
     }
     case 'add':
@@ -184,7 +208,7 @@ export function canLead({ ledGroups, voting }: PlanModel, { seats }: PlanState, 
   const mayBePromoted = ledGroups[voting?.led ?? -1]?.members.includes(member) === true;
   return (
     member.holdsData &&
-    member.canLead !== false &&
+    (member.canSwitchOver ?? member.canLead) !== false &&
     seats[member.index] === 'member' &&
     (member.votes > 0 || mayBePromoted)
   );
@@ -193,13 +217,11 @@ export function canLead({ ledGroups, voting }: PlanModel, { seats }: PlanState, 
 export function rejectionOf(model: PlanModel, state: PlanState, step: Step): Rejection | undefined {
   const nodes = nodesOf(step);
   const isInSync = (node: number): boolean => stateOfNode(model, state, node) === 'up';
-  if (step.action === 'move-leader') {
-    if (!nodes.every(isInSync)) return 'not_in_sync';
-    const successors = model.ledGroups.flatMap((group) => successorsIn(model, state, group));
-    return nodes.every((node) => successors.some(({ index }) => index === node)) ? undefined : 'cannot_lead';
-  }
+  if (step.action === 'move-leader') return rejectionOfSwitchover(model, state, nodes[0] ?? -1);
   const { voting } = model;
-  if (voting === undefined || !changesMembers(step) || step.action === 'remove') return undefined;
+  if (voting === undefined || !changesMembers(step)) return undefined;
+  if (step.action === 'remove')
+    return voting.keepsLeader && state.leaders[voting.led] === nodes[0] ? 'is_leader' : undefined;
   const members = (model.ledGroups[voting.led]?.members ?? []).map(({ index }) => index);
   const seated = (...seats: Seat[]): number[] => members.filter((node) => seats.includes(state.seats[node] as Seat));
   if (step.action !== 'add-learner' && seated('member', 'joining').length >= voting.votersMax) return 'too_many_voters';
@@ -211,4 +233,17 @@ export function rejectionOf(model: PlanModel, state: PlanState, step: Step): Rej
   return step.action === 'add-learner' && seated('learner').length >= voting.learnersMax
     ? 'too_many_learners'
     : undefined;
+}
+
+export function rejectionOfSwitchover(model: PlanModel, state: PlanState, node: number): Rejection | undefined {
+  const at = model.ledGroups.findIndex(({ members }) => members.some(({ index }) => index === node));
+  const group = model.ledGroups[at] as LedGroup;
+  if (stateOfNode(model, state, node) !== 'up') return 'not_in_sync';
+  const successors = successorsIn(model, state, group);
+  const successor = successors.find(({ index }) => index === node);
+  if (successor === undefined) return 'cannot_lead';
+  const synchronous = group.members.filter(({ isSynchronous }) => isSynchronous === true).length;
+  // Once the roles have moved, a standby is known to be synchronous only if all of them are.
+  const isSynchronous = state.haveRolesMoved[at] ? group.members.length - 1 <= synchronous : successor.isSynchronous;
+  return synchronous === 0 || isSynchronous || state.leaders[at] === node ? undefined : 'not_synchronous';
 }

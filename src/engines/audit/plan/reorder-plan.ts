@@ -45,7 +45,8 @@ function searchOrder(checker: Checker, plan: readonly Step[], budget: Budget): R
   const { retired = [], staying = [] } = Object.groupBy(outermost(stops.flatMap(({ targets }) => targets)), (target) =>
     isRetired(target) ? 'retired' : 'staying',
   );
-  const last: Step[] = retired.length === 0 ? [] : [{ action: 'stop', verb: 'stop', targets: retired }];
+  const last: Step[] =
+    retired.length === 0 ? [] : [{ action: 'stop', verb: verb === 'drain' ? verb : 'stop', targets: retired }];
   const tryOrder = (before: readonly CheckedStep[], after: readonly CheckedStep[]): Reordering => {
     const {
       steps: drain,
@@ -84,7 +85,7 @@ function outermost(targets: readonly Target[]): Target[] {
   const taken = new Set<number>();
   const kept = new Set<Target>();
   for (const target of targets.toSorted((a, b) => b.nodes.length - a.nodes.length)) {
-    if (target.nodes.every((node) => taken.has(node))) continue;
+    if (target.nodes.length > 0 && target.nodes.every((node) => taken.has(node))) continue;
     kept.add(target);
     for (const node of target.nodes) taken.add(node);
   }
