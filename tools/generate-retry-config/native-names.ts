@@ -3,6 +3,7 @@
  * `retryOn: 5xx`. Whatever it cannot translate stays as it is, so the schema rejects it.
  */
 
+import { statusCodes } from '../../src/engines/retry/targets/http-errors.ts';
 import { errorsNamed } from '../../src/engines/retry/targets/native-errors.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
@@ -59,6 +60,8 @@ const MEANINGS: readonly (readonly [names: string, meaning: Meaning])[] = [
 /** Names whose meaning depends on the target. */
 const TARGET_MEANINGS: readonly (readonly [name: string, targets: RegExp, meaning: Meaning])[] = [
   ['attempts', /^(?:istio|gateway.?api)$/i, RETRIES],
+  ['limit', /^got$/i, RETRIES],
+  ['timeout', /^(?:got|axios.*)$/i, ['attempt_timeout_ms', duration(1)]],
   ['attempts', /^(?:stamina|bullmq)$/i, ATTEMPTS],
   ['maxattempts', /^(?:cockatiel|step.?functions)$/i, RETRIES],
   ['timeout', /^(?:istio|envoy|grpc.*)$/i, ['deadline_ms', duration()]],
@@ -76,7 +79,19 @@ export function translateTargetNames(given: Fields): Record<string, unknown> {
 
 function translateLayer(layer: unknown): unknown {
   if (typeof layer !== 'object' || layer === null || Array.isArray(layer)) return layer;
-  return translateFields(layer as Fields, itemsOf((layer as Fields).target).map(String));
+  const translated = translateFields(layer as Fields, itemsOf((layer as Fields).target).map(String));
+  // The layers see each other's statuses, so the kinds of error are too coarse for them.
+  const items = Object.entries(layer).flatMap(([name, value]) =>
+    ERROR_LISTS.includes(normalized(name)) ? itemsOf(value) : [],
+  );
+  const { statuses = [], names = [] } = Object.groupBy(items.map(String), (item) =>
+    /^5\d\d$/.test(item) ? 'statuses' : 'names',
+  );
+  const named = names.flatMap(errorsNamed);
+  if (statuses.length === 0) return translated;
+  const implied = [named.includes('unavailable') ? ['connect_failure'] : [], translated.retry_on].flat();
+  const exact = [...statuses.map(Number), ...statusCodes(named)];
+  return { ...translated, retry_on: [...new Set(implied)], retry_statuses: [...new Set(exact)] };
 }
 
 function translateFields(given: Fields, targets: readonly string[]): Record<string, unknown> {

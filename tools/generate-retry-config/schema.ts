@@ -49,6 +49,13 @@ const layerSchema = z.strictObject({
   attempt_timeout_ms: unlisted(positiveMs.optional().describe('Per attempt.')),
   deadline_ms: unlisted(z.number().min(0.001).max(DEADLINE_MS_MAX).optional().describe('Per call of this layer.')),
   retry_on: unlisted(errors.optional().describe('Errors that this layer retries for this operation.')),
+  retry_statuses: unlisted(
+    z
+      .array(z.int().min(100).max(599))
+      .max(100)
+      .optional()
+      .describe('The HTTP statuses that retry_on has listed by number.'),
+  ),
   cancellable: z
     .boolean()
     .optional()

@@ -55,7 +55,7 @@ export function chainAnswer(given: Judgment, recommended: Judgment | undefined):
   };
 }
 
-export function retryingNames({ layers }: Judgment): string[] {
+export function retryingNames({ layers }: Pick<Judgment, 'layers'>): string[] {
   return layers.filter(({ model }) => model.attempts > 1).map(({ name }) => name);
 }
 
@@ -90,7 +90,11 @@ function describeMiss({ request, layers, missed }: Judgment): Text {
   }[cause];
   const time = failed.endMs === 0 ? 'at once' : `after ${formatTime(failed.endMs)}`;
   const detail = samples === 0 ? ` ${time},` : ',';
-  return `${opening} If ${faultsOf([outcome])}, ${share}${detail} because ${layers[0]?.name} ${reason}.`;
+  const isPassedOn = cause === 'attempts' && layers[0]?.model.attempts === 1 && retryingNames({ layers }).length > 0;
+  const why = isPassedOn
+    ? `${layers[0]?.name} makes no retry once the layers behind it have given up or timed out`
+    : `${layers[0]?.name} ${reason}`;
+  return `${opening} If ${faultsOf([outcome])}, ${share}${detail} because ${why}.`;
 }
 
 function shareOf(fraction: number, samples: number): string {
@@ -226,8 +230,15 @@ function remedyOf(given: Judgment, recommended: Judgment | undefined): Text {
     advice,
     describeTimeouts(layers, recommended),
     `A call then resumes within ${longestDelay(passed)} after any outage up to that length${isNarrowed ? `, but only if ${faultsOf(passed)}` : exception}.`,
+    isSlowedByHang(passed, request.outage_ms)
+      ? text`A hang causes that delay: to shorten it, set ${arg('attempt_timeout_ms')} in the layer that retries.`
+      : '',
     isNarrowed ? text`To outlast the other errors, ${key}.` : '',
   ]);
+}
+
+function isSlowedByHang(passed: readonly ChainOutcome[], outageMs: number): boolean {
+  return passed.some(({ outage, recoveryDelayMs }) => outage.error === 'timeout' && recoveryDelayMs > outageMs);
 }
 
 function describeRecommended(recommended: Judgment | undefined): Text {

@@ -1,10 +1,10 @@
 /** States what the execution of a chain assumes, above all the values that a layer omits. */
 
-import { ATTEMPTS_MAX } from '../../../src/engines/retry/policy.ts';
+import { ATTEMPTS_MAX, mayHaveTakenEffect, withImpliedErrors } from '../../../src/engines/retry/policy.ts';
 import type { WaitRange } from '../../../src/engines/retry/wait-range.ts';
 import { minor, type Note, present } from '../../../src/kernel/answer.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
-import { arg, type Text, text } from '../../../src/kernel/text.ts';
+import { arg, joinText, type Text, text } from '../../../src/kernel/text.ts';
 import { hasOwnWaits } from '../behavior.ts';
 import { backoffDefaults } from '../default-notes.ts';
 import { listErrors } from '../overview.ts';
@@ -32,7 +32,19 @@ export function layerConditions({ layers, endless }: Judgment): Text[] {
 }
 
 function omittedErrors({ name, given, model: { attempts, retriedErrors } }: ChainLayer): Text | undefined {
-  if (attempts === 1 || given.retry_on !== undefined) return undefined;
+  if (attempts === 1) return undefined;
+  if (given.retry_on !== undefined) {
+    const named = withImpliedErrors(given.retry_on);
+    const more = retriedErrors.filter((error) => mayHaveTakenEffect(error) && !named.includes(error));
+    return joinText([
+      more.length > 0
+        ? `Assumed: ${name} cannot tell the errors apart, and also retries after ${listErrors(more)}. If yours can, omit its target.`
+        : '',
+      given.retry_statuses !== undefined && !retriedErrors.includes('connect_failure')
+        ? `Assumed: ${name} retries only what is listed, and so no refused connection.`
+        : '',
+    ]);
+  }
   const errors = retriedErrors.filter((error) => error !== 'connect_failure' || !retriedErrors.includes('unavailable'));
   return `Assumed: ${name} retries only after ${listErrors(errors)}.`;
 }

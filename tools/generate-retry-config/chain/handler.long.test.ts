@@ -94,7 +94,7 @@ test('a timeout below the latency is the first problem, and nothing is said to o
 });
 
 test('a write behind NGINX gets no settings, because its 502 hides whether the request was sent', async () => {
-  const layers = [IMPATIENT, { target: 'nginx', max_attempts: 2 }];
+  const layers = [IMPATIENT, { target: 'nginx', max_attempts: 2, retry_on: ['connect_failure'] }];
   const { recommended, configs, summary } = await resultOf({ ...REFUSED_POST, layers });
   expect([recommended, configs, summary]).toEqual([undefined, [], expect.stringContaining('set idempotent=true')]);
 });
@@ -170,7 +170,7 @@ test('recommended layers retry in one place, and give the stated figures if they
   let corrected = 0;
   const holds = async (call: object): Promise<void> => {
     const outcome = await outcomeOf(call);
-    if (!outcome.ok) expect(outcome.failure.path).toMatch(/error_status$/);
+    if (!outcome.ok) expect(outcome.failure.path).toMatch(/(?:error_status|retry_on)$/);
     const { recommended, problem } = (outcome.ok ? outcome.value : {}) as Partial<ChainReport>;
     if (recommended === undefined || problem === undefined) return;
     corrected++;
@@ -182,4 +182,31 @@ test('recommended layers retry in one place, and give the stated figures if they
   };
   await fc.assert(fc.asyncProperty(calls.map(defined), holds), { seed: 1, numRuns: 120 });
   expect(corrected).toBeGreaterThan(30);
+});
+
+const BEHIND_NGINX = { target: 'nginx', max_attempts: 1 };
+
+test.each(['boto3', 'nginx', 'temporal', 'bullmq'])(
+  '%s makes the attempts that it is given, also for a write',
+  async (target) => {
+    const layers = [{ target, max_attempts: 3, retry_on: ['connect_failure'] }];
+    const { problem } = await toolCaller('generate_retry_config').resultOf({
+      operation: 'PUT /pay',
+      idempotent: false,
+      layers,
+    });
+    expect(problem).toBe('duplicates');
+  },
+);
+
+test('a layer retries only the statuses that it lists', async () => {
+  const { resultOf: judge, failureOf: refuse } = toolCaller('generate_retry_config');
+  const call = (statuses: number[], inner: object[]) => ({
+    operation: 'GET /x',
+    outage_ms: 10_000,
+    layers: [{ target: 'axios-retry', max_attempts: 20, initial_delay_ms: 1000, retry_on: statuses }, ...inner],
+  });
+  expect((await refuse(call([500], [BEHIND_NGINX]))).message).toContain('not the 502 or 504');
+  expect((await judge(call([502, 503, 504], [BEHIND_NGINX]))).problem).toBeUndefined();
+  expect((await judge(call([503], []))).problem).toBe('missed_outage');
 });

@@ -47,8 +47,8 @@ export function handleChain(
       },
     }),
     warnings: [],
-    configs: (recommended?.layers ?? []).flatMap(({ name, analysis }) =>
-      analysis.configs.map(({ row }) => ({ layer: name, ...row })),
+    configs: (recommended?.layers ?? []).flatMap(({ name, configs }) =>
+      configs.map(({ row }) => ({ layer: name, ...row })),
     ),
     evidence: [
       {

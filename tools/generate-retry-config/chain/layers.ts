@@ -15,7 +15,10 @@ export interface ChainLayer {
   /** Unique in its chain. */
   readonly name: string;
   readonly given: LayerRequest;
+  /** Of the layer as it is given, without the limits that quorate's own settings have for a write. */
   readonly analysis: PolicyAnalysis;
+  /** The settings that quorate writes for it. Empty if they would make fewer attempts. */
+  readonly configs: PolicyAnalysis['configs'];
   readonly proxy: ProxyResponses | undefined;
   readonly model: Layer;
 }
@@ -27,16 +30,27 @@ export function readLayers(request: RetryRequest, layers: readonly LayerRequest[
   const labels = layers.map((layer, index) => layer.name ?? targetOf(layer) ?? `layer ${index + 1}`);
   return layers.map((given, index) => {
     const label = labels[index] ?? '';
-    const analysis = analyzePolicy(...policyCall(request, given));
+    const written = analyzePolicy(...policyCall(request, given));
+    const isCut =
+      written.behavior.most.policy.maxAttempts < given.max_attempts || written.behavior.most.policy.maxAttempts === 1;
+    const analysis =
+      isCut && given.max_attempts !== 1 ? analyzePolicy(...policyCall(request, given, { idempotent: true })) : written;
+    const retries = retriesOf(analysis);
+    const listsOnlyStatus =
+      given.retry_statuses?.includes(503) === true && !given.retry_on?.includes('connect_failure');
     const proxy = proxyOf(given);
     const client = layers.slice(0, index).findLast((layer) => proxyOf(layer) === undefined);
     return {
       name: labels.indexOf(label) === labels.lastIndexOf(label) ? label : `${label} (layer ${index + 1})`,
       given,
       analysis,
+      configs: retriesOf(written).attempts === retries.attempts ? written.configs : [],
       proxy,
       model: {
-        ...retriesOf(analysis),
+        ...retries,
+        retriedErrors: retries.retriedErrors.filter(
+          (error) => error !== 'connect_failure' || !listsOnlyStatus || proxy !== undefined,
+        ),
         isCancellable: given.cancellable ?? proxy !== undefined,
         responses: responsesOf(given, proxy, client !== undefined && targetOf(client) === 'grpc'),
       },
@@ -61,7 +75,15 @@ export function policyCall(
   layer: Partial<LayerRequest>,
   change: Change = {},
 ): [RetryRequest, string[]] {
-  const { target: _, name: __, cancellable: ___, error_status: ____, wait_for_ready: waitsForReady, ...policy } = layer;
+  const {
+    target: _,
+    name: __,
+    cancellable: ___,
+    error_status: ____,
+    retry_statuses: _____,
+    wait_for_ready: waitsForReady,
+    ...policy
+  } = layer;
   const target = targetOf(layer);
   const hasKey = request.dedup_window_seconds !== undefined;
   const grpcOutageMs = waitsForReady ? (request.outage_ms ?? NOMINAL_OUTAGE_MS) : undefined;

@@ -33,7 +33,9 @@ export function recommend(given: Judgment): Judgment | undefined {
   for (const index of order)
     for (const policy of policiesFor(request, given.layers, index)) {
       const candidate = judgeChain(request, retryingOnlyIn(request, given.layers, index, policy));
-      if (candidate.problems.length > 0 || (candidate.repeated !== undefined && !mayRepeat(request))) continue;
+      const isWritable = candidate.layers.every(({ analysis, configs }) => configs.length === analysis.configs.length);
+      if (!isWritable || candidate.problems.length > 0 || (candidate.repeated !== undefined && !mayRepeat(request)))
+        continue;
       if (candidate.missed.length === 0) return candidate;
       if (best === undefined || candidate.missed.length < best.missed.length) best = candidate;
     }
@@ -48,7 +50,7 @@ function policiesFor(request: RetryRequest, layers: readonly ChainLayer[], index
   const retryOn = mayRepeat(request)
     ? [...new Set([...DEFAULT_POLICY.retryOn, ...seen])].filter((error) => error !== 'connect_failure')
     : [...SAFE_ERRORS];
-  const own = given.max_attempts === 1 ? [] : [given, { ...given, retry_on: retryOn }];
+  const own = given.max_attempts === 1 ? [] : [given, { ...given, retry_on: retryOn, retry_statuses: undefined }];
   const timeoutMs =
     given.attempt_timeout_ms ?? Math.min(...layers.map((each) => each.given.attempt_timeout_ms ?? Infinity));
   const isGrpc = targetOf(given) === 'grpc';

@@ -8,9 +8,10 @@ import { attempt, fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, formatNumber } from '../../../src/kernel/format.ts';
 import { type Advice, suggestCall } from '../../../src/kernel/suggested-call.ts';
 import { analyzePolicy } from '../policy-analysis.ts';
-import { layerPolicies, otherAttempts, POLICY_ARGUMENTS } from '../request.ts';
+import { layerPolicies, otherAttempts, POLICY_ARGUMENTS, readRequest } from '../request.ts';
 import type { LayerRequest, RetryRequest } from '../schema.ts';
 import { targetNames } from '../target-configs.ts';
+import { mayRepeat } from './judge.ts';
 import { type ChainLayer, policyCall, proxyOf, readLayers, targetOf } from './layers.ts';
 
 const OWN_POLICY: readonly string[] = [...POLICY_ARGUMENTS, 'targets'];
@@ -69,9 +70,20 @@ function refuseInvalidLayer(
     fail('input/invalid', {
       message,
       path: `layers[${index}].${field}`,
-      received: renderReceived(layer[field]),
+      received: renderReceived((field === 'retry_on' && layer.retry_statuses) || layer[field]),
       expected,
-      ...suggest('For example', JSON.parse(JSON.stringify(layers.with(index, { ...layer, [field]: value })))),
+      ...suggest(
+        'For example',
+        JSON.parse(
+          JSON.stringify(
+            layers.with(index, {
+              ...layer,
+              ...(field === 'retry_on' && { retry_statuses: undefined }),
+              [field]: value,
+            }),
+          ),
+        ),
+      ),
     });
   const target = targetOf(layer);
   if (target !== undefined && !targetNames().includes(target))
@@ -93,12 +105,49 @@ function refuseInvalidLayer(
       'its HTTP status when it gives up, such as 500 or 503',
       500,
     );
+  const isWrite = !mayRepeat(request) && !readRequest(request).operation.isIdempotencyUnknown;
+  if (layer.retry_on === undefined && layer.max_attempts !== 1 && isWrite)
+    refuse(
+      'retry_on',
+      'the errors that a layer retries decide whether this operation can be applied twice',
+      'its errors or statuses, or idempotent at the top level if the operation is safe to repeat',
+      ['5xx'],
+    );
+  const missing = unretriedStatuses(layer, layers.slice(index + 1));
+  if (missing.length > 0)
+    refuse(
+      'retry_on',
+      `the layer retries only some of 500, 502 and 504, which are one error in a chain, and not the ${formatList(missing.map(String), 'or')} that it can get`,
+      `that status too, or none of the three to judge a layer that does not retry it`,
+      [
+        ...(layer.retry_statuses ?? []),
+        ...missing,
+        ...(layer.retry_on ?? []).filter((error) => !/^(?:server_error|unavailable)$/.test(error)),
+      ],
+    );
   const outcome = attempt(() => analyzePolicy(...policyCall(request, layer)));
   if (!outcome.ok) {
     const { path, message, expected = '' } = outcome.failure;
     refuse(path as keyof LayerRequest, message, expected);
   } else if (outcome.value.configs.some((each) => (each.outageWaitMs ?? each.underlying.outageLimitMs) !== undefined))
     refuse('target', 'the queue or the backoff of this target is not modeled in a chain', 'another target, or none');
+}
+
+/** The statuses of inner layers that would count as retried, although the layer lists only others of their kind. */
+function unretriedStatuses(
+  { retry_statuses: listed, retry_on: errors }: LayerRequest,
+  inner: readonly LayerRequest[],
+): number[] {
+  if (listed === undefined || errors?.includes('server_error') !== true) return [];
+  const service = inner.findIndex(({ error_status: status }) => status !== undefined);
+  const sent = inner.slice(0, service < 0 ? undefined : service + 1).flatMap((layer) => {
+    const { responses } = proxyOf(layer) ?? {};
+    return (
+      layer.error_status ??
+      (responses === undefined ? [] : responses.connect_failure === 'server_error' ? [502, 504] : [504])
+    );
+  });
+  return [...new Set(sent)].filter((status) => status !== 503 && !listed.includes(status));
 }
 
 function refuseLargeChain(layers: readonly LayerRequest[], suggest: Suggest): void {

@@ -82,10 +82,10 @@ function findEmbeddedFiles(value: unknown, location: string): readonly EmbeddedF
 
 /** The file name, or undefined if the string is not a file. `parent` is the object that contains it. */
 function nameOf(key: string, text: string, parent: Readonly<Record<string, unknown>>): string | undefined {
-  const { file, target, format, name } = parent;
+  const { file, target, format, name, layer } = parent;
   if (key === 'content' && typeof file === 'string') return /\.\w+$/.test(file) ? file : `${file}.txt`;
   if (key === 'content' && typeof target === 'string' && typeof format === 'string') {
-    return `${target}.${EXTENSIONS[format] ?? format}`;
+    return `${typeof layer === 'string' ? layer : target}.${EXTENSIONS[format] ?? format}`;
   }
   const extension = /^<svg\b/.test(text) ? 'svg' : /^<!doctype html/i.test(text) ? 'html' : undefined;
   if (extension === undefined) return undefined;

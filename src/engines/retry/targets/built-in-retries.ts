@@ -17,10 +17,11 @@ export interface BuiltInRetries {
 /** No built-in wait is longer. */
 const MAX_DELAY_MS = 30_000;
 
-/** A caller who sets a deadline has chosen how long a call persists, and keeps the short waits that fit into it. */
+/** A caller who sets a deadline or an outage has chosen how long a call persists, and keeps the waits that fit it. */
 export function withBuiltInRetries(policy: RetryPolicy, builtIn: BuiltInRetries): RetryPolicy {
   const { attempts, firstWaitMs, retriesServerErrors } = builtIn;
-  const extendsWaits = policy.hasDefaultBackoff && policy.deadlineMs === undefined && firstWaitMs !== undefined;
+  const extendsWaits =
+    policy.hasDefaultBackoff && (policy.deadlineMs ?? policy.outageMs) === undefined && firstWaitMs !== undefined;
   const addsErrors = policy.hasDefaultErrors && retriesServerErrors && policy.retryOn.includes('unavailable');
   return {
     ...policy,
