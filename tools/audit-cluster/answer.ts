@@ -73,7 +73,9 @@ export function answerOf(
       canPredict || isUnknown ? undefined : `No loss is predicted, because ${describeDecisiveSettings(audit)}.`,
       ...(isHolding && !leads ? warnings : []),
       ...decisiveCaveats,
-      ...premises.filter(({ decides }) => isAsked[decides]).map(({ sentence }) => sentence),
+      ...premises
+        .filter(({ decides }) => isAsked[decides] || request.plan !== undefined)
+        .map(({ sentence }) => sentence),
     ],
     facts: [
       leads || !(asked !== undefined || isAsked.hosts) ? undefined : ofPlan,

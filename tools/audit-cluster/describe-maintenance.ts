@@ -103,7 +103,7 @@ function describeMove(
   if (withoutSpare.some(({ missingReplicas }) => missingReplicas > 0))
     return `First bring ${lagging.length === 0 ? 'every replica' : listNames(lagging)} back in sync or add a replica, then audit again.`;
   if (withoutSpare.length > 0)
-    return `To free ${domain.name}, add a replica or voter to ${countGroups(withoutSpare)}, which ${withoutSpare.length === 1 ? 'needs' : 'need'} a node there for every write.`;
+    return `To free ${domain.name}, give ${countGroups(withoutSpare)} a member elsewhere that can take its place: add or promote one that can vote, lead and acknowledge writes.`;
   const used = new Set(misplaced.flatMap(({ conditions }) => conditions.flatMap((each) => each.nodes)));
   const holders = domain.nodes.flatMap((node) => (used.has(node) ? (nodes[node]?.name ?? '') : []));
   const moves = [

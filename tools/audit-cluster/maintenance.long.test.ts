@@ -279,6 +279,40 @@ test('a host without a member may be drained, and a host that is not ready leave
   });
 });
 
+describe('products that name one host differently', () => {
+  const consul = (prefix: string): string =>
+    [
+      'Node  ID                                    Address        State     Voter  RaftProtocol',
+      ...[1, 2, 3].map(
+        (n) =>
+          `${prefix}${n}    ${n}1111111-1111-1111-1111-111111111111  10.0.3.${n}:8300  ${n === 1 ? 'leader  ' : 'follower'}  true   3`,
+      ),
+      '',
+      'Node  Address        Status  Type    Build   Protocol  DC   Partition  Segment',
+      ...[1, 2, 3].map(
+        (n) => `${prefix}${n}    10.0.3.${n}:8301  alive   server  1.20.1  2         dc1  default    <all>`,
+      ),
+      '',
+      'ID                            HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION',
+      ...[1, 2, 3].map(
+        (n) =>
+          `aaaaaaaaaaaaaaaaaaaaaaaa${n}     h${n}         Ready     Active         ${n === 2 ? 'Leader   ' : 'Reachable'}        27.0.1`,
+      ),
+    ].join('\n');
+
+  test('share it if a node has its name', async () => {
+    const { drain } = await resultOf({ text: consul('h'), drain: 'host' });
+    expect(drain.batches.map(String).sort()).toEqual(['h1', 'h2', 'h3']);
+  });
+
+  test('get no plan otherwise', async () => {
+    expect(await resultOf({ text: consul('c'), drain: 'host' })).toMatchObject({
+      verdict: 'unknown',
+      summary: expect.stringMatching(/the host of .* is unknown/),
+    });
+  });
+});
+
 test('a new member has the zone that the input gives it', async () => {
   const plan = 'add etcd-3; wait; promote etcd-3; remove etcd-1';
   const report = await resultOf({ ...example('etcd'), plan, zones: { 'etcd-3': 'eu-1c' }, survive: ['zone'] });
@@ -317,7 +351,7 @@ test.each([
   ['etcd', 'remove worker-1', /not one member/],
   ['etcd', 'remove etcd-0; remove etcd-1; remove etcd-2', /last voter/],
   ['kafka', 'remove 1', /not modeled/],
-  ['kafka', 'move-leader 1', /no group that has one leader/],
+  ['kafka', 'move-leader 1', /no way to move the leadership/],
 ])('a step that cannot apply is an error: %s, %s', async (name, plan, message) => {
   expect((await failureOf({ ...example(name), plan })).message).toMatch(message);
 });

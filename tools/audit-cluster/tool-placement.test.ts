@@ -24,6 +24,12 @@ describe('nodetool status', () => {
     ].join('\n');
   const RACKS = center('east', 1, ['UN a', 'UN a', 'UN b', 'UN b', 'UN c', 'UN c']);
 
+  test('a rack that owns more than one replica contradicts a placement by rack', async () => {
+    const text = center('east', 1, ['UN a', 'UN b', 'UN c', 'UN c', 'UN c', 'UN c']);
+    expect(await outcomeIfDown(text, ['c'])).toBe('unknown');
+    expect(await outcomeIfDown(text, ['c'], { class: 'SimpleStrategy' })).not.toMatch(/safe|unknown/);
+  });
+
   test('a rack may fail, but not nodes in two racks', async () => {
     expect((await resultOf({ text: RACKS })).unread).toEqual([]);
     expect(await outcomeIfDown(RACKS, ['a'])).toBe('safe');

@@ -105,7 +105,9 @@ function faultOf({ ledGroups, voting }: PlanModel, { seats }: PlanState, step: S
   const name = step.targets[0]?.name;
   const groupOfNode = ledGroups.findIndex(({ members }) => members.some(({ index }) => index === node));
   if (step.action === 'move-leader')
-    return groupOfNode < 0 ? `${name} is in no group that has one leader, so omit this step` : undefined;
+    return ledGroups[groupOfNode]?.canTransfer
+      ? undefined
+      : `no way to move the leadership to ${name} is modeled, so omit this step`;
   if (!changesMembers(step)) return undefined;
   if (groupOfNode !== voting?.led) return `a plan changes the members of one consensus group, and ${name} is not in it`;
   const seat = seats[node];

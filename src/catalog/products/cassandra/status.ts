@@ -95,6 +95,7 @@ export const status: StatusFormat = {
       const assumed = usually(Math.max(...centers.map(({ factor }) => factor)));
       findings.assumedSettings.push({ name: 'replication_factor', assumed, other: byDefault(1) });
     }
+    if (!given.has('class')) findings.gaps.push(...crowdedRacks(byCenter, shown));
     if (!given.has('write')) findings.assumedSettings.push(ASSUMED_WRITE_LEVEL);
     const factor = isFactorGiven
       ? 'the given replication factor'
@@ -141,6 +142,20 @@ function shownFactors(byCenter: ReadonlyMap<string, readonly SeenRow[]>): Readon
   return [...byCenter.values()].every(hasWholeOwnership) && sums.some(([, sum]) => sum > ROUNDING_ERROR_MAX)
     ? new Map(sums.map(([name, sum]) => [name, Math.round(sum)]))
     : undefined;
+}
+
+/** With as many racks as replicas, NetworkTopologyStrategy gives no rack two replicas of a range. */
+function crowdedRacks(
+  byCenter: ReadonlyMap<string, readonly SeenRow[]>,
+  factors: ReadonlyMap<string, number> | undefined,
+): string[] {
+  return [...byCenter].flatMap(([center, rows]) => {
+    const racks = [...Map.groupBy(rows, ({ rack }) => rack)];
+    const [rack, own = []] = racks.find(([, each]) => totalOwnership(each) > 1 + ROUNDING_ERROR_MAX) ?? [];
+    return rack === undefined || racks.length < (factors?.get(center) ?? Number.POSITIVE_INFINITY)
+      ? []
+      : `Rack ${rack} owns ${Math.round(100 * totalOwnership(own))}%, so the replicas ignore the racks, as with SimpleStrategy. Pass the keyspace's class as a setting.`;
+  });
 }
 
 /** Explains effective ownership that gives no replication factor per data center. */

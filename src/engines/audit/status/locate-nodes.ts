@@ -51,7 +51,7 @@ export function locateNodes(findings: Findings, topology: Topology): ClusterNode
   const unmatched = topology.locations.filter((each) => !used.has(each) && !hosts.has(each.name));
   const unseen = new Map(unmatched.map((each) => [each.name, each]));
   return [
-    ...nodes,
+    ...withOneNamePerHost(nodes, findings.nodes),
     ...[...unseen.values()].map(
       ({ name, host, zone }): ClusterNode => ({
         name: excerpt(name),
@@ -62,6 +62,23 @@ export function locateNodes(findings: Findings, topology: Topology): ClusterNode
       }),
     ),
   ];
+}
+
+/**
+ * One product may call a host by its address, and another by its name. A node whose own name is that of another host is
+ * on it. An address that remains beside named hosts may be any of them, so that node's host is unknown.
+ */
+function withOneNamePerHost(nodes: readonly ClusterNode[], seen: readonly SeenNode[]): ClusterNode[] {
+  const hosts = new Set(nodes.map(({ host }) => host));
+  const isByAddress = (at: number): boolean => nodes[at]?.host !== undefined && nodes[at].host === seen[at]?.address;
+  const joined = nodes.map((node, at) => {
+    const other = isByAddress(at) ? node.aliases?.find((name) => name !== node.host && hosts.has(name)) : undefined;
+    return other === undefined ? node : { ...node, host: other };
+  });
+  const hasNames = joined.some(({ host }) => host !== undefined && !isIp(host));
+  return joined.map((node, at) =>
+    hasNames && isByAddress(at) && isIp(node.host ?? '') ? { ...node, host: undefined } : node,
+  );
 }
 
 export function namesOf({ name, aliases = [], address }: SeenNode): string[] {
