@@ -41,10 +41,10 @@ export const audit: Topic = {
           (_, broker) => `${broker},host-${broker},rack-${broker % RACKS}\n`,
         );
         await writeFile(join(folder, 'racks.csv'), `broker,host,rack\n${racks.join('')}`);
-        return await Array.fromAsync(LAYOUTS, async (layout) => {
+        return Array.fromAsync(LAYOUTS, async (layout) => {
           note(layout.name);
           await writeFile(join(folder, 'topics.txt'), describeTopics(layout, size));
-          return await measure(run, input);
+          return measure(run, input);
         });
       };
       const measured = await measureAll(AUDIT, ['survive=["zone"]']);
