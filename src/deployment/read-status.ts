@@ -16,6 +16,7 @@ import { type NamedLocation, readPairs, readTopology } from '../engines/audit/st
 import { type UnreadRange, unreadRanges } from '../engines/audit/status/unread-lines.ts';
 import type { SettingValues } from '../engines/protocols/settings.ts';
 import { present } from '../kernel/answer.ts';
+import { defined } from '../kernel/defined.ts';
 import { type Fact, withRelease } from '../kernel/fact.ts';
 import { fail } from '../kernel/failure.ts';
 import { formatList } from '../kernel/format.ts';
@@ -143,7 +144,7 @@ function locate(
   locations: readonly NamedLocation[],
   newNames: readonly string[],
 ) {
-  const topology = readTopology(sources);
+  const topology = topologyOf(sources, new Set(findings.nodes.map(({ cluster }) => cluster)));
   const known = new Set([
     ...findings.nodes.flatMap(namesOf),
     ...newNames,
@@ -161,6 +162,26 @@ function locate(
     present([...topology.hosts.flatMap(({ name, zone }) => [name, zone]), ...topology.pods.map(({ host }) => host)]),
   );
   return { located, newcomers, ofLocations, places };
+}
+
+function topologyOf(
+  sources: readonly Source[],
+  clusters: ReadonlySet<string | undefined>,
+): ReturnType<typeof readTopology> {
+  const byFolder = Map.groupBy(sources, (source) =>
+    clusters.has(folderNameOf(source)) ? folderNameOf(source) : undefined,
+  );
+  const parts = [...byFolder].map(([folder, own]) => ({ folder, ...readTopology(own) }));
+  return {
+    pods: parts.flatMap(({ folder, pods }) => pods.map((pod) => ({ ...pod, ...defined({ folder }) }))),
+    hosts: parts.flatMap(({ hosts }) => hosts),
+    locations: parts.flatMap(({ locations }) => locations),
+    unused: parts.flatMap(({ unused }) => unused),
+  };
+}
+
+function folderNameOf({ name }: Pick<Source, 'name'>): string {
+  return excerpt(/([^\\/]+)[\\/][^\\/]*$/.exec(name)?.[1] ?? '.');
 }
 
 function emptyFindings(): Findings {
@@ -194,7 +215,7 @@ function capturesOf({ signature }: StatusFormat, sources: readonly Source[]): Ca
     name !== 'text' && signature.test(lines.slice(0, SIGNATURE_LINES).join('\n'));
   const folders = [...new Set(sources.filter(isOutput).map(folderOf))];
   if (folders.length < 2) return [{ sources }];
-  const names = folders.map((folder) => excerpt(/([^\\/]+)[\\/]$/.exec(folder)?.[1] ?? '.'));
+  const names = folders.map((name) => folderNameOf({ name }));
   return folders.map((folder, at) => ({
     sources: sources.filter((source) => folderOf(source) === folder || !folders.includes(folderOf(source))),
     folder: new Set(names).size === names.length ? (names[at] as string) : excerpt(folder.slice(0, -1)),

@@ -288,6 +288,11 @@ function describeOrder({ request, findings: { order } }: Analysis, isRemedy: boo
     : unplaced === undefined
       ? survived && `After each step of that order, the cluster survives the loss of any ${survived}.`
       : `The order may have exposed steps, because ${unplaced}.`;
+  const { from = [], to = [] } = request.membership_change ?? {};
+  const unready = [...(request.down ?? []), ...(request.behind ?? [])].filter(
+    (name) => to.includes(name) && !from.includes(name),
+  );
+  const start = unready.length === 0 ? '' : `Begin only when ${listNames(unready)} can run and catch up.`;
   const isLeaderOpen = steps.some(
     ({ step, before }) => step.action === 'move-leader' && before.leaders[0] === undefined,
   );
@@ -299,6 +304,7 @@ function describeOrder({ request, findings: { order } }: Analysis, isRemedy: boo
     requiredFailures(request) > 1 ? 'The order is checked for one further failure only.' : '',
   ];
   return mergeAdditions(isRemedy ? { remedy, conditions: [exposure] } : { facts: [remedy, exposure] }, pauses, {
+    conditions: [start],
     details,
   });
 }

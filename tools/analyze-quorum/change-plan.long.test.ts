@@ -158,3 +158,35 @@ test('the picture marks the exposed steps, and a name stays text', async () => {
   expect(svg.match(/Exposed to the loss of/g)).toHaveLength((plan.exposed_steps?.length ?? 0) + 1);
   expect([svg.includes('&#60;x&#62;'), svg.includes('<x>')]).toEqual([true, false]);
 });
+
+test.each(['etcd', 'consul', 'mongodb'])(
+  '%s with a member down never shrinks below its running voters',
+  async (system) => {
+    const { plan } = await resultOf({
+      system,
+      membership_change: { from: ['a', 'b', 'c'], to: ['d', 'e', 'f'] },
+      down: ['c'],
+    });
+    const changes = stepsOf(plan.steps).filter((step) => /^(?:add|remove [ab])/.test(step));
+    expect(changes.map((step) => step[0]).join('')).toBe('aarar');
+  },
+);
+
+test('a new member that is not ready changes no order, and is named', async () => {
+  const request = { system: 'etcd', membership_change: { from: ['a', 'b', 'c'], to: ['a', 'b', 'd'] } };
+  const { plan, summary } = await resultOf({ ...request, down: ['d'] });
+  expect([plan, summary]).toEqual([
+    (await resultOf(request)).plan,
+    expect.stringContaining('Begin only when d can run'),
+  ]);
+});
+
+test('a learner is no voter of the change, but can be promoted in it', async () => {
+  const cluster = { system: 'etcd', nodes: [{ id: 'a', role: 'leader' }, 'b', 'c', { id: 'l', role: 'learner' }] };
+  const to = ['a', 'b', 'l'];
+  expect((await failureOf({ ...cluster, membership_change: { from: ['a', 'b', 'c', 'l'], to } })).message).toMatch(
+    /without a vote/,
+  );
+  const { plan } = await resultOf({ ...cluster, membership_change: { from: ['a', 'b', 'c'], to }, behind: ['l'] });
+  expect(stepsOf(plan.steps)).toEqual(['promote l', 'remove c']);
+});

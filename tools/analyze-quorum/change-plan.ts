@@ -21,11 +21,12 @@ import { domainNames, requiredFailures, requiredKinds } from '../../src/deployme
 import { listNames } from '../../src/deployment/wording.ts';
 import { type Checker, createChecker, type FurtherLoss, fails } from '../../src/engines/audit/plan/check-plan.ts';
 import { CHANGED_MEMBERS_MAX, orderChange } from '../../src/engines/audit/plan/membership-order.ts';
-import { initialState, type Seat } from '../../src/engines/audit/plan/plan-model.ts';
+import type { Seat } from '../../src/engines/audit/plan/plan-model.ts';
 import { mergeAdditions, present } from '../../src/kernel/answer.ts';
 import { type Budget, subBudget } from '../../src/kernel/budget.ts';
-import { fail } from '../../src/kernel/failure.ts';
+import { fail, renderReceived } from '../../src/kernel/failure.ts';
 import { suggestCall } from '../../src/kernel/suggested-call.ts';
+import { arg, text } from '../../src/kernel/text.ts';
 import { holdsIfExercised, type Requirement, violated } from '../../src/kernel/verdict.ts';
 import type { DescribedNode } from '../../src/runtime/schemas/cluster.ts';
 import { fieldsWithoutQuorums, type ReportWithoutQuorums } from './reports-without-quorums.ts';
@@ -46,6 +47,7 @@ interface Group {
 /** Undefined if the change is no sequence of single changes of a majority, or if no order completes it. */
 export function orderOfChange(request: QuorumRequest, budget: Budget): ChangeOrder | undefined {
   const { membership_change: { from = [], to = [] } = {}, product, fault_model: faults } = request;
+  rejectLearners(request, from);
   const names = [...new Set([...from, ...to])];
   const isChanged = names.length > Math.min(from.length, to.length);
   if (
@@ -60,10 +62,7 @@ export function orderOfChange(request: QuorumRequest, budget: Budget): ChangeOrd
     names,
     to.filter((name) => !from.includes(name)),
   );
-  const { seats } = initialState(group.subject.model);
-  const goal = names.map(
-    (name, at): Seat => (!to.includes(name) ? 'outside' : from.includes(name) ? (seats[at] as Seat) : 'member'),
-  );
+  const goal = names.map((name): Seat => (to.includes(name) ? 'member' : 'outside'));
   const order = orderChange(group.checker, goal, subBudget(budget, SEARCH_STEPS));
   return order && { ...group, ...order };
 }
@@ -139,7 +138,8 @@ function groupOf(given: QuorumRequest, names: readonly string[], added: readonly
     ...plainMember(index, node.id),
     ...traitsOfNode(node, index, product),
     priority: node.priority,
-    state: states[index] ?? 'up',
+    // The answer says that a new member must run first.
+    state: added.includes(node.id) ? 'up' : (states[index] ?? 'up'),
   }));
   // A learner that is listed has already been added.
   const isNew = ({ name, votes }: (typeof members)[number]): boolean =>
@@ -166,6 +166,20 @@ function groupOf(given: QuorumRequest, names: readonly string[], added: readonly
   const unplaced =
     lacking && `the ${lacking} of ${listNames(names.filter((_, at) => places[lacking][at] === undefined))} is unknown`;
   return { subject, checker: createChecker(subject.model, { losses, keepsWrites }), unplaced };
+}
+
+function rejectLearners({ nodes = [], product }: QuorumRequest, voters: readonly string[]): void {
+  const learner = nodes.find(
+    (node, index) => voters.includes(node.id) && traitsOfNode(node, index, product).votes === 0,
+  );
+  if (learner === undefined) return;
+  fail('input/conflict', {
+    message: 'a member without a vote is listed as a voter',
+    path: 'membership_change.from',
+    received: renderReceived(learner.id),
+    expected: 'only the members that vote',
+    nextStep: text`To promote it, list it only in ${arg('membership_change.to')}. If it stays without a vote, omit it from both lists and from ${arg('nodes')}.`,
+  });
 }
 
 function failOnNoNodes(): never {

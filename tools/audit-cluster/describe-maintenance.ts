@@ -114,7 +114,7 @@ function describeMove(
         ]),
     ...[...Map.groupBy(relocations, ({ to }) => to)].map(([to, own]) => {
       const names = own.map(({ node }) => nodes[node]?.name ?? '');
-      const apart = own.length === 1 ? `a new ${kind}` : `a new ${kind} each`;
+      const apart = own.length === 1 ? `a new or empty ${kind}` : `a new or empty ${kind} each`;
       return `${own.length === 1 ? 'node' : 'nodes'} ${listNames(names)} to ${to === undefined ? apart : `${kind} ${to}`}`;
     }),
   ];

@@ -2,7 +2,7 @@
 
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { createTextFiles } from '../../src/runtime/files/text-files.ts';
@@ -187,6 +187,38 @@ test('two clusters of one product are read from their folders, and share the hos
   ]);
   const { summary } = await resultOf({ paths: [scratch], plan: 'drain worker-4, worker-5' });
   expect(summary).toMatch(/^Step 1 .* stops reads and writes of the etcd cluster of users\./);
+});
+
+describe('members with the names of other pods', () => {
+  const read = (file: string): string => readFileSync(join(EXAMPLES, 'etcd', file), 'utf8');
+  const statusIn = (namespace: string): string =>
+    (read('member-list.txt') + read('endpoint-status.txt')).replaceAll('.db.', `.${namespace}.`);
+  const verdictOf = async (files: Record<string, string>): Promise<string> => {
+    const root = mkdtempSync(join(scratch, 'pods-'));
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(root, path)), { recursive: true });
+      writeFileSync(join(root, path), text);
+    }
+    return (await resultOf({ paths: [root], drain: 'host' })).verdict;
+  };
+  const both = { 'shop/status.txt': statusIn('shop'), 'pay/status.txt': statusIn('pay') };
+  const podsIn = (namespace: string): string =>
+    read('pods.txt')
+      .replace('NAME ', 'NAMESPACE   NAME ')
+      .replaceAll(/^etcd/gm, `${namespace.padEnd(12)}etcd`);
+
+  test.each([
+    ['its own namespace', { 'status.txt': statusIn('shop'), 'pods.txt': podsIn('shop') }, 'holds'],
+    ['another namespace', { 'status.txt': statusIn('shop'), 'pods.txt': podsIn('pay') }, 'unknown'],
+    ['one of two clusters', { ...both, 'pods.txt': read('pods.txt') }, 'unknown'],
+    [
+      'each folder',
+      { ...both, 'shop/pods.txt': read('pods.txt'), 'pay/pods.txt': read('pods.txt').replaceAll('worker', 'metals') },
+      'holds',
+    ],
+  ])('pods of %s', async (_, files, verdict) => {
+    expect(await verdictOf(files)).toBe(verdict);
+  });
 });
 
 describe('a leader that moves', () => {

@@ -5,6 +5,7 @@
 
 import { statusCodes } from '../../src/engines/retry/targets/http-errors.ts';
 import { errorsNamed } from '../../src/engines/retry/targets/native-errors.ts';
+import { envoyErrors } from '../../src/engines/retry/targets/proxy-retry-on.ts';
 import { fail } from '../../src/kernel/failure.ts';
 import { parseDurationMs } from '../../src/kernel/parse-duration.ts';
 import { args, text } from '../../src/kernel/text.ts';
@@ -74,10 +75,12 @@ const ERROR_LISTS =
 
 export function translateTargetNames(given: Fields): Record<string, unknown> {
   const translated = translateFields(given, itemsOf(given.targets).map(String));
-  return Array.isArray(given.layers) ? { ...translated, layers: given.layers.map(translateLayer) } : translated;
+  return Array.isArray(given.layers)
+    ? { ...translated, layers: given.layers.map((layer) => translateLayer(layer, String(given.operation))) }
+    : translated;
 }
 
-function translateLayer(layer: unknown): unknown {
+function translateLayer(layer: unknown, operation: string): unknown {
   if (typeof layer !== 'object' || layer === null || Array.isArray(layer)) return layer;
   const translated = translateFields(layer as Fields, itemsOf((layer as Fields).target).map(String));
   // The layers see each other's statuses, so the kinds of error are too coarse for them.
@@ -87,7 +90,13 @@ function translateLayer(layer: unknown): unknown {
   const { statuses = [], names = [] } = Object.groupBy(items.map(String), (item) =>
     /^5\d\d$/.test(item) ? 'statuses' : 'names',
   );
-  const named = names.flatMap(errorsNamed);
+  const isEnvoy =
+    /^(?:envoy|istio)$/i.test(String(translated.target)) && names.some((name) => /-|^(?:reset|cancelled)$/.test(name));
+  const named = names.flatMap((name) => (isEnvoy ? envoyErrors(name, operation) : undefined) ?? errorsNamed(name));
+  // The schema rejects a name that is still unknown.
+  const unknown = names.filter((name) => errorsNamed(name).length === 0 && name !== 'retriable-status-codes');
+  if (isEnvoy && named.length + statuses.length > 0)
+    translated.retry_on = [...new Set([...named, ...statuses.flatMap(errorsNamed), ...unknown])];
   if (statuses.length === 0) return translated;
   const implied = [named.includes('unavailable') ? ['connect_failure'] : [], translated.retry_on].flat();
   const exact = [...statuses.map(Number), ...statusCodes(named)];

@@ -24,7 +24,7 @@ export interface ChainOutcome {
   readonly samples: number;
   /** Of the calls with random waits, or of the one exact call. */
   readonly successRate: number;
-  /** The earliest failure of any call, including those with the shortest and the longest waits. */
+  /** The earliest failure with the most frequent cause. The calls with the shortest and the longest waits count too. */
   readonly failed?: Pick<ChainRun, 'endMs' | 'failure'>;
   readonly durationMs: Bounds;
   readonly attempts: Bounds;
@@ -60,7 +60,12 @@ export function chainOutcome(layers: readonly Layer[], outage: ServerOutage, rng
   });
   const most = (figure: (each: Figures) => number): Figures =>
     runs.reduce((best, each) => (figure(each) > figure(best) ? each : best));
-  const [failed] = runs.filter(({ failure }) => failure !== undefined).sort((a, b) => a.endMs - b.endMs);
+  const byCause = Map.groupBy(
+    runs.filter(({ failure }) => failure !== undefined),
+    ({ failure }) => failure?.cause,
+  );
+  const [usual = []] = [...byCause.values()].sort((a, b) => b.length - a.length);
+  const [failed] = usual.sort((a, b) => a.endMs - b.endMs);
   const { abandoned, unawaited } = most((each) => each.unawaited);
   // A call that waits for its connection makes no attempt during the outage, so only a wait of its callers delays it.
   const gapMs = outage.reconnection?.waitsForReady

@@ -1,7 +1,6 @@
 /** A maintenance plan as callers give it, and what results say of its steps. */
 
 import * as z from 'zod';
-import { OUTCOMES } from '../../engines/audit/impact.ts';
 
 const STEPS_MAX = 2000;
 const STEP_LENGTH_MAX = 20_000;
@@ -26,7 +25,7 @@ const stepsSchema = z.array(
   z.object({
     step: z.string().describe('The step, as the argument plan takes it.'),
     outcome: z
-      .enum([...OUTCOMES, 'rejected'])
+      .enum(['loses_data', 'stops_reads', 'stops_writes', 'may_lose_writes', 'unknown', 'rejected'])
       .optional()
       .describe(
         'The worst effect of the state after it; absent if it is safe. rejected: the product refuses the step.',

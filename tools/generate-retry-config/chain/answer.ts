@@ -50,7 +50,7 @@ export function chainAnswer(given: Judgment, recommended: Judgment | undefined):
     ]),
     facts: [problems.length === 0 ? '' : describeRecommended(recommended), ...layerFacts(given)],
     remedy: problems.length === 0 ? undefined : remedyOf(given, recommended),
-    conditions: [...lostWriteNotes({ request }), ...layerConditions(given)],
+    conditions: [describeSafety(recommended), ...lostWriteNotes({ request }), ...layerConditions(given)],
     details: modelDetails(given),
   };
 }
@@ -231,10 +231,17 @@ function remedyOf(given: Judgment, recommended: Judgment | undefined): Text {
     describeTimeouts(layers, recommended),
     `A call then resumes within ${longestDelay(passed)} after any outage up to that length${isNarrowed ? `, but only if ${faultsOf(passed)}` : exception}.`,
     isSlowedByHang(passed, request.outage_ms)
-      ? text`A hang causes that delay: to shorten it, set ${arg('attempt_timeout_ms')} in the layer that retries.`
+      ? 'A hang causes that delay: to shorten it, give the last layer an attempt timeout.'
       : '',
     isNarrowed ? text`To outlast the other errors, ${key}.` : '',
   ]);
+}
+
+function describeSafety(recommended: Judgment | undefined): string {
+  const conditions = new Set(
+    recommended?.layers.flatMap(({ configs }) => configs.flatMap(({ safeOnlyIf }) => safeOnlyIf)),
+  );
+  return conditions.size === 0 ? '' : `The returned settings are safe only if ${formatList([...conditions])}.`;
 }
 
 function isSlowedByHang(passed: readonly ChainOutcome[], outageMs: number): boolean {

@@ -210,3 +210,18 @@ test('a layer retries only the statuses that it lists', async () => {
   expect((await judge(call([502, 503, 504], [BEHIND_NGINX]))).problem).toBeUndefined();
   expect((await judge(call([503], []))).problem).toBe('missed_outage');
 });
+
+test.each([
+  ['connect-failure,refused-stream,unavailable,cancelled', [1, 0, 0]],
+  ['refused-stream', [0, 0, 0]],
+  ['reset', [1, 1, 0]],
+  ['connect-failure,503', [1, 0, 1]],
+])('the conditions %s of Istio retry only their own errors of an HTTP call', async (retryOn, successes) => {
+  const { chain } = await resultOf({
+    operation: 'GET /s',
+    outage_ms: 1000,
+    outage_errors: ['connect_failure', 'connection_reset', 'unavailable'],
+    layers: [{ target: 'istio', max_attempts: 31, initial_delay_ms: 200, retryOn }],
+  });
+  expect(chain?.map(({ success_rate: rate }) => rate)).toEqual(successes);
+});

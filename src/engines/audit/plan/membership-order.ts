@@ -27,7 +27,7 @@ export interface MembershipOrder {
   readonly isOptimal: boolean;
 }
 
-/** The most important first: exposed steps, lost tolerance, exposed waits, handovers, an early leader, and the size. */
+/** The most important first: exposed steps, tolerance below the final one, exposed waits, handovers, an early leader, and the size. */
 type Cost = readonly number[];
 
 interface Path {
@@ -42,7 +42,7 @@ export const CHANGED_MEMBERS_MAX = 40;
 export function orderChange(checker: Checker, goal: readonly Seat[], budget: Budget): MembershipOrder | undefined {
   const { model } = checker;
   const start = initialState(model);
-  const tolerance = Math.min(...[start.seats, goal].map((seats) => toleranceOf(checker, { ...start, seats })));
+  const tolerance = toleranceOf(checker, { ...start, seats: goal });
   const paths = new Map<string, Path | undefined>();
   const search = (state: PlanState): Path | undefined => {
     if (goal.every((seat, node) => seat === state.seats[node])) return { steps: [], cost: [] };
@@ -97,19 +97,24 @@ function movesFrom({ model, survival }: Checker, state: PlanState, goal: readonl
 
 function costOf(checker: Checker, checked: CheckedStep, goal: readonly Seat[], tolerance: number): Cost {
   const { step, before, state } = checked;
-  const isWeaker = toleranceOf(checker, state) < tolerance;
+  const weakness = Math.max(0, tolerance - toleranceOf(checker, state));
+  const [voters, wanted] = [state.seats, goal].map((seats) => seats.filter((seat) => seat === 'member').length) as [
+    number,
+    number,
+  ];
   const isHandover = handingOver(checker.model, checked).length > 0;
   const leaving = state.seats.filter((seat, node) => seat !== 'outside' && goal[node] === 'outside').length;
   const leader = before.leaders[checker.model.voting?.led ?? -1];
   return [
     // A switchover changes no member, so it only continues the state before it.
     Number(isExposed(checked) && step.action !== 'move-leader'),
-    Number(isWeaker),
-    Number((isExposed(checked) || isWeaker) && step.action === 'wait'),
+    weakness,
+    Number((isExposed(checked) || weakness > 0) && step.action === 'wait'),
     isHandover ? (step.action === 'remove' ? 2 : 1) : 0,
     Number(isExposed(checked)),
     isHandover && leader !== undefined ? leaving : 0,
-    state.seats.filter((seat) => seat === 'member').length,
+    // Fewer voters are also fewer copies.
+    Math.max(voters - wanted, 2 * (wanted - voters)),
   ];
 }
 

@@ -10,8 +10,14 @@ import type { Host, NamedLocation, Pod, Topology } from './topology.ts';
 /** Returns the nodes with their locations, followed by the listed nodes that the status output lacks. */
 export function locateNodes(findings: Findings, topology: Topology): ClusterNode[] {
   const used = new Set<NamedLocation>();
-  const nodes = findings.nodes.map((node) => {
-    const pod = podOf(node, topology.pods, findings);
+  const matched = findings.nodes.map((node) => podOf(node, topology.pods, findings));
+  const clustersOf = Map.groupBy(findings.nodes, (_, at) => matched[at]);
+  const nodes = findings.nodes.map((node, at) => {
+    // A list without namespaces may have the pod of only one of the clusters that use its name.
+    const isShared = clustersOf
+      .get(matched[at])
+      ?.some(({ cluster }) => cluster !== undefined && node.cluster !== undefined && cluster !== node.cluster);
+    const pod = isShared ? undefined : matched[at];
     const names = [...namesOf(node), ...(pod === undefined ? [] : [pod.name])];
     const own = topology.locations.filter(({ name }) => names.includes(name));
     const host =
@@ -93,15 +99,17 @@ function isIp(address: string): boolean {
 function podOf(node: SeenNode, pods: readonly Pod[], { caveats }: Findings): Pod | undefined {
   const names = namesOf(node);
   const labels = node.address?.split('.') ?? [];
-  const named = pods.filter(({ name }) => names.includes(name));
+  const own = labels.includes('svc') ? labels[labels.indexOf('svc') - 1] : undefined;
+  const named = pods.filter(({ name, namespace = own }) => names.includes(name) && namespace === (own ?? namespace));
   const exact =
     only(named) ??
     only(named.filter(({ namespace = '' }) => labels.includes(namespace))) ??
+    only(named.filter(({ folder }) => folder !== undefined && folder === node.cluster)) ??
     only(pods.filter(({ ip }) => ip !== undefined && ip === node.address));
   if (exact !== undefined) return exact;
   const { cluster } = node;
-  const isOfCluster = ({ name, namespace }: Pod): boolean =>
-    cluster === undefined || namespace === cluster || name.startsWith(`${cluster}-`);
+  const isOfCluster = ({ name, namespace, folder }: Pod): boolean =>
+    cluster === undefined || (namespace ?? folder) === cluster || name.startsWith(`${cluster}-`);
   const byOrdinal = only(pods.filter((pod) => node.podPattern?.test(pod.name) === true && isOfCluster(pod)));
   if (byOrdinal !== undefined) addOnce(caveats, 'Node ids are assumed to equal the ordinals of their pods.');
   return byOrdinal;
@@ -140,9 +148,14 @@ function singleZone(node: string, locations: readonly { readonly zone?: string |
   });
 }
 
+/** The folder of each cluster may have the same list of all pods. */
+const withoutFolder = (key: string, value: unknown): unknown => (key === 'folder' ? undefined : value);
+
 function only<Item>(items: readonly Item[]): Item | undefined {
   const [first] = items;
-  return items.every((item) => JSON.stringify(item) === JSON.stringify(first)) ? first : undefined;
+  return items.every((item) => JSON.stringify(item, withoutFolder) === JSON.stringify(first, withoutFolder))
+    ? first
+    : undefined;
 }
 
 function addOnce(sentences: string[], sentence: string): void {

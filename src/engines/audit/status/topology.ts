@@ -8,6 +8,8 @@ import { type Row, readTables, type Table } from './tables.ts';
 export interface Pod {
   readonly name: string;
   readonly namespace: string | undefined;
+  /** The folder of its list, if that folder has the output of one of several clusters. */
+  readonly folder?: string;
   readonly ip: string | undefined;
   readonly host: string | undefined;
   readonly isReady: boolean;

@@ -56,9 +56,11 @@ export const NGINX = defineTarget(
       premise:
         'its upstream has one server, or servers with max_fails=0. Otherwise a failure disables a server for 10 s',
       source: {
-        text: 'NGINX answers 502 after a refused or reset connection, and 504 after a timeout. By default, it stops when its client disconnects.',
-        url: 'https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_ignore_client_abort',
-        versions: '1.22',
+        ...fact(
+          'https://nginx.org/en/docs/http/ngx_http_proxy_module.html#proxy_ignore_client_abort',
+          'NGINX answers 502 after a refused or reset connection, and 504 after a timeout. By default, it stops when its client disconnects.',
+          '1.22',
+        ),
         verified: 'executed',
       },
     },
