@@ -15,6 +15,7 @@ const NOT_RUN = {
   'needs packages, and runs in npm run e2e': /example agents /,
   'needs the files that the transcript of its page writes': /--scenario stale-read\.yaml/,
   "needs the user's service and recording": /^quorate (?:scan |sweep test_service scan=|test quorate-findings )/,
+  "needs the user's telemetry stores": /^quorate logs (?:.*--namespace |postmortem)/,
   "needs the user's repository": /--upgrade-from origin/,
   'runs in large-sizes.full.long.test.ts, which also checks the answers': /eval run --large/,
   'does not end': /serve .*--http/,

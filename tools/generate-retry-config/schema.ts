@@ -54,7 +54,7 @@ const layerSchema = z.strictObject({
       .array(z.int().min(100).max(599))
       .max(100)
       .optional()
-      .describe('The HTTP statuses that retry_on has listed by number.'),
+      .describe('Alias for the statuses in retry_on, which keeps their numbers.'),
   ),
   cancellable: z
     .boolean()

@@ -32,6 +32,7 @@ const COMMANDS: readonly (readonly [string, readonly string[]])[] = [
   ['simulate raft --runs 1 --duration-ms 500', [...PICTURES, '--shiviz']],
   ['retry "GET /stock" clients=100', PICTURES],
   ['logs etcd', PICTURES],
+  ['audit pool --drain host', PICTURES],
   ['call analyze_quorum node_count=3', PICTURES],
   ['solve consensus --nodes 3', PICTURES],
   ['spec Count.tla', [...PICTURES, '--junit', '--itf']],
@@ -58,6 +59,7 @@ function openProject() {
   const copy = (from: string, to: string) =>
     cpSync(new URL(`../../../${from}`, import.meta.url), at(to), { recursive: true });
   copy('examples/etcd', 'etcd');
+  copy('examples/status/node-pool', 'pool');
   copy('evals/cases', 'evals/cases');
   copy('e2e/stored/testdata/test-files/215af5a5/unreplicated.mjs', 'unreplicated.mjs');
   copy('e2e/stored/testdata/transcripts/inputs/model.yaml', 'model.yaml');
@@ -97,6 +99,7 @@ test('the table has every option that names a file to write', async () => {
     '--spec-config',
     '--bin',
     '--file',
+    '--sources',
   ];
   const appended = ['--resume', '--transcript', '--results'];
   const flagsOf = (command: Command, name: string): string[] => [

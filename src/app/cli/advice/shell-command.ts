@@ -74,6 +74,8 @@ function flagsOf(option: Option, value: unknown): string[] | undefined {
   const isRepeatable = Array.isArray(option.defaultValue);
   const withValue = (text: string): string => (text === '' && option.optional ? flag : joinShellWords([flag, text]));
   if (typeof value !== 'object' || value === null) return [withValue(textOf(value))];
+  // The commas of an object would split it.
+  if (option.flags.endsWith(',...>') && Array.isArray(value) && value.some(isInput)) return undefined;
   const items = Array.isArray(value)
     ? value.map(textOf)
     : Object.entries(value).map(([key, child]) => `${key}=${textOf(child)}`);

@@ -19,7 +19,7 @@ const EXAMPLE = 'For example: quorate logs --sources sources.yaml --namespace sh
 export function addScopeOptions(command: Command): Command {
   return command
     .option('--sources <file>', 'the file that lists your telemetry stores; default QUORATE_SOURCES')
-    .option('--namespace <name>', 'fetch this namespace from the stores, instead of reading files')
+    .option('--namespace <name>', 'fetch the telemetry of this namespace, instead of reading files')
     .option('--service <name>', 'fetch only this service; repeatable', repeatable, [])
     .option('--save <folder>', 'keep the fetched exports in this new folder');
 }
