@@ -1,7 +1,7 @@
 /** The commands for the steps of a maintenance plan. Each wait uses output that the audit reads, or that a runbook checks. */
 
 export interface Maintenance {
-  /** What shows that the members that were away are in sync, as a clause. */
+  /** The condition under which the restarted members are in sync, as a clause. */
   readonly inSync: string;
   /** True if each of the product's groups has one leader among its members. Otherwise, any node may lead some data. */
   readonly hasOneLeader?: true;

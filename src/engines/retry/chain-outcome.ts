@@ -1,5 +1,5 @@
 /**
- * What a chain does during one outage, over its jitter. The shortest and the longest waits give the bounds. Timeouts
+ * Computes the outcome of a retry chain during one outage. The shortest and the longest waits give the bounds. Timeouts
  * can make a wait between them the worst one, so calls with random waits are run too.
  */
 import type { Prng } from '../../kernel/prng.ts';
@@ -22,7 +22,7 @@ export interface ChainOutcome {
   readonly outage: ServerOutage;
   /** The calls with random waits; 0 if no wait is random, so that one call is exact. */
   readonly samples: number;
-  /** Of the calls with random waits, or of the one exact call. */
+  /** The share of the sampled calls that succeed. A chain without jitter has one exact call. */
   readonly successRate: number;
   /** The earliest failure with the most frequent cause. The calls with the shortest and the longest waits count too. */
   readonly failed?: Pick<ChainRun, 'endMs' | 'failure'>;
@@ -35,9 +35,9 @@ export interface ChainOutcome {
   readonly lastAwaitedMs: Bounds;
   /** The longest time from the end of this outage, or of a shorter one, until such an attempt. */
   readonly recoveryDelayMs: number;
-  /** Of the call in which the most layers retry. */
+  /** The layers that retry, from the call in which the most layers do. */
   readonly retryingLayers: readonly number[];
-  /** Of the call with the most attempts for which nobody waits. */
+  /** The attempts that continue after their caller gave up, from the call that has the most. */
   readonly abandoned?: Abandonment & { readonly attempts: number };
 }
 

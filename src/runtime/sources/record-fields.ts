@@ -37,7 +37,7 @@ export function scopeValuesOf({
   ];
 }
 
-/** What Kubernetes appends to the name of a workload for its pods, in the syntax that all stores share. */
+/** The suffix that Kubernetes adds to a workload's name for its pods, as a regular expression that all stores accept. */
 export const POD_SUFFIX = '((-[b-df-hj-np-tv-xz0-9]{5,10}){1,2}|-[0-9]+)';
 
 /** A report also names a service after its pods. Returns undefined if no name can be that of a workload. */

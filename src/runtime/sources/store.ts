@@ -96,7 +96,7 @@ export function splitWindow({ fromMs, untilMs }: Window, parts: number): Window[
 /** A collector may deliver this late, and chance leaves gaps in which fewer seconds with data were due. */
 const EARLY_END = { ms: 120_000, seconds: 10 };
 
-/** Returns the last time, if the data was steady until then and the window goes on for long. */
+/** Returns the last timestamp if data arrived regularly and then stopped well before the end of the window. */
 export function earlyEndOf({ fromMs, untilMs }: Window, timesMs: Iterable<number>): number | undefined {
   const seconds = new Set(Iterator.from(timesMs).map((ms) => Math.floor(ms / 1000)));
   const lastMs = seconds.values().reduce((latest, second) => Math.max(latest, 1000 * second), fromMs);

@@ -34,7 +34,7 @@ export function formatFailure({ nodes, includesSite }: StatedFailure): string {
   return `${plural(nodes, 'node failure')}${includesSite ? ' or the loss of a site' : ''}`;
 }
 
-/** What a design is shown to keep after the stated failure. */
+/** The durability of a design under the stated failure. */
 export interface Durability {
   /** Whether every acknowledged write survives it. */
   readonly status: VerdictStatus;

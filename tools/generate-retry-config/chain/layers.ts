@@ -15,7 +15,7 @@ export interface ChainLayer {
   /** Unique in its chain. */
   readonly name: string;
   readonly given: LayerRequest;
-  /** Of the layer as it is given, without the limits that quorate's own settings have for a write. */
+  /** The analysis of the layer as given, without the limits that quorate's own settings put on a write. */
   readonly analysis: PolicyAnalysis;
   /** The settings that quorate writes for it. Empty if they would make fewer attempts. */
   readonly configs: PolicyAnalysis['configs'];
