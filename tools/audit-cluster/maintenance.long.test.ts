@@ -103,7 +103,12 @@ test('a plan fails at the first step that stops writes, and the better order hol
     const named = choices.map((choice) => (choice === null ? undefined : hosts[choice % hosts.length]));
     const downAfter = (at: number) => named.slice(named.lastIndexOf(undefined, at) + 1, at + 1) as string[];
     const failing = named.findIndex((_, at) => !canStop(placement, downAfter(at)));
-    const { plan, verdict } = await resultOf({ text, plan: named.map((host) => (host ? `drain ${host}` : 'wait')) });
+    const input = { text, plan: named.map((host) => (host ? `drain ${host}` : 'wait')) };
+    if (!named.some(Boolean)) {
+      expect((await failureOf(input)).message).toMatch(/only waits/);
+      return;
+    }
+    const { plan, verdict } = await resultOf(input);
     expect([verdict, plan.failed_step]).toEqual(failing < 0 ? ['holds', undefined] : ['violated', failing + 1]);
     if (failing < 0) return;
     expect(plan.better_order !== undefined).toBe(named.every((host) => !host || canStop(placement, [host])));
@@ -380,6 +385,7 @@ test.each([
   ['etcd', 'drain worker-9', /no node, host or zone/],
   ['etcd', 'promote etcd-1', /not a learner/],
   ['etcd', 'add etcd-1', /already a member/],
+  ['etcd', 'wait; wait', /only waits/],
   ['etcd', 'remove worker-1', /not one member/],
   ['etcd', 'remove etcd-0; remove etcd-1; remove etcd-2', /last voter/],
   ['kafka', 'remove 1', /not modeled/],

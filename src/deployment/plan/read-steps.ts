@@ -51,6 +51,9 @@ export function parseSteps(plan: readonly string[]): WrittenStep[] {
       return failOnStep(at, written, 'the step was not understood', EXPECTED);
     return { text: written, action, verb: verb.toLowerCase(), names };
   });
+  const [first] = steps;
+  if (first !== undefined && steps.every(({ action }) => action === 'wait'))
+    failOnStep(0, first.text, 'the plan only waits, so there is nothing to check', 'a step that changes a node');
   // Only a learner can be promoted.
   return steps.map((step, at) => {
     const next = steps.slice(at + 1).find((each) => changesMembers(each) && each.names[0] === step.names[0]);
