@@ -35,7 +35,7 @@ export const fleetLogs: Topic = {
         note(`wrote ${lines} lines of ${pods} pods`);
         return join(folder, name);
       }) as [string, string];
-      const { pods } = writeFleetDay(join(folder, 'wide'), REQUESTS_PER_SECOND, 10);
+      const { pods } = writeFleetDay(join(folder, 'wide'), REQUESTS_PER_SECOND, { podFactor: 10 });
       await bundleProgram(ROOT, registry, folder);
       const logs = (...args: string[]): Usage =>
         measure([process.execPath, join(folder, 'quorate.mjs'), 'logs', ...args]);

@@ -17,6 +17,9 @@ const DEPLOYMENTS: readonly (readonly [second: number, service: Service])[] = [
   [70_000, 'worker'],
 ];
 const AGENTS = ['Mozilla/5.0', 'ShopApp/5.2 (iOS)', 'ShopApp/5.1 (Android)'];
+const DIGITS = '0123456789';
+const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+const BASE_62 = DIGITS + LETTERS + LETTERS.toUpperCase();
 const FLUSH_LINES = 2000;
 
 interface Pod {
@@ -24,11 +27,18 @@ interface Pod {
   lines: string[];
 }
 
-/** 20 requests per second make about 1 GB. `podFactor` spreads them over more pods. Returns the numbers of lines and pods. */
+interface FleetOptions {
+  /** Spreads the requests over more pods. */
+  readonly podFactor?: number;
+  /** Writes the files as a kubelet does, with opaque ids of customers and many user agents. */
+  readonly isKubernetes?: boolean;
+}
+
+/** 20 requests per second make about 1 GB. Returns the numbers of lines and pods. */
 export function writeFleetDay(
   folder: string,
   requestsPerSecond: number,
-  podFactor = 1,
+  { podFactor = 1, isKubernetes = false }: FleetOptions = {},
 ): { lines: number; pods: number } {
   mkdirSync(folder, { recursive: true });
   const random = seededRandom();
@@ -42,11 +52,13 @@ export function writeFleetDay(
     Array.from({ length: podFactor * REPLICAS[service] }, () => start(service, hash));
   const live = new Map((Object.keys(REPLICAS) as Service[]).map((service) => [service, replicasOf(service)]));
   const flush = (pod: Pod): void => appendFileSync(join(folder, `${pod.name}.log`), pod.lines.splice(0).join(''));
+  const agents = isKubernetes ? manyAgents(word) : AGENTS;
   let lines = 0;
+  let prefix = '';
   const write = (service: Service, replica: number, line: (pod: string) => string): void => {
     const pod = live.get(service)?.[(replica % REPLICAS[service]) * podFactor + (lines % podFactor)] as Pod;
     lines++;
-    if (pod.lines.push(`${line(pod.name)}\n`) === FLUSH_LINES) flush(pod);
+    if (pod.lines.push(`${prefix}${line(pod.name)}\n`) === FLUSH_LINES) flush(pod);
   };
   for (let second = 0; second < 86_400; second++) {
     for (const [at, service] of DEPLOYMENTS) if (at === second) live.set(service, replicasOf(service));
@@ -55,14 +67,33 @@ export function writeFleetDay(
     for (let index = 0; index < count; index++) {
       const ms = DAY_MS + 1000 * second + Math.floor((1000 * index) / count);
       const isBroken = second >= INCIDENT.from && second < INCIDENT.until;
-      writeRequest({ ms, id: word('0123456789abcdef', 32), isBroken, random }, write);
+      if (isKubernetes) prefix = `${new Date(ms).toISOString().slice(0, -1)}${word(DIGITS, 6)}Z stdout F `;
+      const customer = isKubernetes ? `cus_${word(BASE_62, 14)}` : undefined;
+      writeRequest({ ms, id: word('0123456789abcdef', 32), isBroken, random, agents, customer }, write);
     }
   }
   for (const pod of pods) flush(pod);
   return { lines, pods: pods.length };
 }
 
+function manyAgents(word: (letters: string, length: number) => string): readonly string[] {
+  const systems = [
+    'Windows NT 10.0; Win64; x64',
+    'Macintosh; Intel Mac OS X 10_15_7',
+    'X11; Linux x86_64',
+    'Linux; Android 14; K',
+    'iPhone; CPU iPhone OS 18_1 like Mac OS X',
+  ];
+  return Array.from({ length: 150 }, (_, at) =>
+    at % 5 === 4
+      ? `${word(LETTERS, 7)}bot/2.${at} (+https://${word(LETTERS, 6)}.example/bot)`
+      : `Mozilla/5.0 (${systems[(at >> 2) % 5]}) AppleWebKit/537.36 (KHTML, like Gecko) ${word(LETTERS, 6)}/${at}.0.0.0 Safari/537.36`,
+  );
+}
+
 interface Request {
+  readonly agents: readonly string[];
+  readonly customer: string | undefined;
   readonly ms: number;
   readonly id: string;
   readonly isBroken: boolean;
@@ -71,7 +102,7 @@ interface Request {
 
 type Write = (service: Service, replica: number, line: (pod: string) => string) => void;
 
-function writeRequest({ ms, id, isBroken, random }: Request, write: Write): void {
+function writeRequest({ ms, id, isBroken, random, agents, customer }: Request, write: Write): void {
   const time = new Date(ms).toISOString();
   const replica = random(24);
   const kind = random(10);
@@ -81,7 +112,7 @@ function writeRequest({ ms, id, isBroken, random }: Request, write: Write): void
   const status = hasFailed ? 502 : random(50) === 0 ? 404 : 200;
   const tookMs = 5 + random(80);
   const structlog = (fields: object): string =>
-    JSON.stringify({ request_id: id, ...fields, timestamp: time }).replaceAll(/(":|,(?="))/g, '$1 ');
+    JSON.stringify({ request_id: id, customer, ...fields, timestamp: time }).replaceAll(/(":|,(?="))/g, '$1 ');
   if (kind >= 4 || kind < 2)
     write(
       'inventory',
@@ -114,7 +145,7 @@ function writeRequest({ ms, id, isBroken, random }: Request, write: Write): void
       'worker',
       replica,
       () =>
-        `${time.replace('T', ' ').replace('.', ',').slice(0, -1)} INFO [worker] job done order=${random(1e6)} request_id=${id} took=0.0${tookMs}s`,
+        `${time.replace('T', ' ').replace('.', ',').slice(0, -1)} INFO [worker] job done order=${random(1e6)}${customer ? ` customer=${customer}` : ''} request_id=${id} took=0.0${tookMs}s`,
     );
   write('api', replica, (hostname) =>
     JSON.stringify({
@@ -132,7 +163,7 @@ function writeRequest({ ms, id, isBroken, random }: Request, write: Write): void
     'nginx',
     replica,
     () =>
-      `10.0.${random(256)}.${random(256)} - - [05/Jan/2027:${time.slice(11, 19)} +0000] "${method} ${path} HTTP/1.1" ${status} 24 "-" "${AGENTS[random(3)]}" ${(tookMs / 1000).toFixed(3)} 10.1.0.${replica}:8080 ${id}`,
+      `10.0.${random(256)}.${random(256)} - - [05/Jan/2027:${time.slice(11, 19)} +0000] "${method} ${path} HTTP/1.1" ${status} 24 "-" "${agents[random(agents.length)]}" ${(tookMs / 1000).toFixed(3)} 10.1.0.${replica}:8080 ${id}`,
   );
 }
 
