@@ -6,8 +6,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LOG_FORMATS } from '../src/catalog/products/log-formats.ts';
-import { LineIndex } from '../src/engines/logs/table/line-index.ts';
-import { readLog } from '../src/engines/logs/table/read-log.ts';
+import { newShared, readLog } from '../src/engines/logs/table/read-log.ts';
 import { median } from './topic.ts';
 
 export interface LogTimes {
@@ -33,9 +32,9 @@ interface Source {
 function readAll(sources: readonly Source[]): LogTimes {
   const startMs = performance.now();
   const before = process.cpuUsage();
-  const index = new LineIndex();
+  const shared = newShared();
   const logs = sources.map(({ name, text }, source) =>
-    readLog({ name, text: [text] }, source, { formats: LOG_FORMATS, index }),
+    readLog({ name, text: [text] }, source, { formats: LOG_FORMATS, shared }),
   );
   const { user, system } = process.cpuUsage(before);
   return {
@@ -58,7 +57,7 @@ function readWarm(sources: readonly Source[]): LogTimes {
 function readLarge(sources: readonly Source[], lines: number): LargeLogTimes {
   const startMs = performance.now();
   const before = process.cpuUsage();
-  const options = { formats: LOG_FORMATS, index: new LineIndex() };
+  const options = { formats: LOG_FORMATS };
   const log = readLog({ name: 'large.log', text: { [Symbol.iterator]: () => repeated(sources, lines) } }, 0, options);
   const { user, system } = process.cpuUsage(before);
   return {

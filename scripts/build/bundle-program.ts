@@ -3,10 +3,12 @@
  * at startup.
  */
 
+import { hash } from 'node:crypto';
 import { chmodSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
 import type { ToolRegistry } from '../../src/runtime/registry/tool-registry.ts';
+import { BUILD_ID } from '../../src/runtime/store/call-cache.ts';
 import { bundlePageScript } from '../codegen/page-script.ts';
 import { commonChunk } from './common-chunk.ts';
 import { executableSource, PROGRAM_MODULE, VERSION_CHECK_FILE, versionCheckSource } from './entry-points.ts';
@@ -78,10 +80,12 @@ export async function bundleProgram(root: string, registry: ToolRegistry, folder
   mkdirSync(join(folder, 'lib'), { recursive: true });
   writeFileSync(join(folder, NOTICES_FILE), notices);
   const libraryEntries = new Set(LIBRARY_ENTRIES.map((name) => resolve(folder, `lib/${name}.mjs`)));
-  for (const file of outputFiles)
+  // The cache must not give one build the entries of another.
+  const buildId = hash('sha256', outputFiles.map((file) => file.hash).join());
+  for (const { path, text } of outputFiles)
     writeFileSync(
-      file.path,
-      libraryEntries.has(file.path) ? `import"./${VERSION_CHECK_FILE}";${file.text}` : file.contents,
+      path,
+      (libraryEntries.has(path) ? `import"./${VERSION_CHECK_FILE}";` : '') + text.replaceAll(BUILD_ID, buildId),
     );
   writeFileSync(join(folder, 'lib', VERSION_CHECK_FILE), versionCheckSource(root));
   for (const [name, text] of Object.entries({ ...libraryFiles(root, registry), ...schemaFiles(registry) }))

@@ -62,6 +62,7 @@ export interface ThreadContext {
   /** Exhausted at the call's deadline, and when the call is canceled or interrupted. */
   readonly budget: Budget;
   readonly files: TextFiles;
+  readonly cache?: CallCache | undefined;
 }
 
 /** The `file/unreadable` message for a missing file. Callers match on it when a file is optional. */
@@ -85,7 +86,6 @@ export interface TextFiles {
 
 export interface UnpackOptions {
   readonly budget: Budget;
-  readonly cache?: CallCache | undefined;
   /** Memory that the call's other archives already use. */
   readonly usedBytes: number;
 }
@@ -103,8 +103,12 @@ export interface TextFile {
   readonly bytesRead: number;
   /** Each iteration restarts at the beginning of the file. Invalid UTF-8 becomes U+FFFD. */
   readonly chunks: Iterable<string>;
-  /** Changes whenever the file changes. */
-  readonly version?: string;
+  /** Stays the same when the file is renamed or written. */
+  readonly identity?: string | undefined;
+  /** Changes whenever the file changes. Undefined just after a change, because the next one may have the same time. */
+  readonly version?: string | undefined;
+  /** Returns the checksum of these bytes of the file, as it is stored. */
+  readonly checksum?: ((from: number, until: number) => string) | undefined;
   /** The offset at which `chunksFrom` resumes after the latest chunk; undefined unless that chunk ended a line. */
   readonly resumeOffset?: number | undefined;
   chunksFrom?(resumeOffset: number): Iterable<string>;
@@ -116,17 +120,18 @@ export interface TextFile {
  */
 export type TimeoutRunner = (action: () => void, timeoutMs: number) => boolean;
 
-/** Keeps values between the calls of a tool. An entry may be evicted at any time, so results must not depend on it. */
+/** Keeps values between calls and processes. An entry may be evicted at any time, so results must not depend on it. */
 export interface CallCache {
-  get(key: string): CacheEntry | undefined;
-  set(key: string, entry: CacheEntry): void;
+  has(key: string): boolean;
+  read(key: string): CacheEntry | undefined;
+  /** `value` is copied by structured cloning. Each block of `bulk` is written before the next one is requested. */
+  write(key: string, value: unknown, bulk: Iterable<Uint8Array>): void;
 }
 
 export interface CacheEntry {
-  /** Copied by structured cloning, so it cannot contain functions or shared buffers. */
   readonly value: unknown;
-  /** Bulk data, which is shared between threads without copying and must not be modified afterward. */
-  readonly buffers: readonly SharedArrayBuffer[];
+  /** Reads all bulk data into these blocks, each before the next one is requested. Returns false if it is damaged. */
+  fill(blocks: Iterable<Uint8Array>): boolean;
 }
 
 export type TimeSharing = 'freely' | 'evenly';

@@ -31,10 +31,9 @@ export function analyzeSources(
   sources: LogSources,
   input: LogRequest,
   budget: Budget,
-  onAssembled?: (incident: Incident) => void,
   fetches: readonly FetchManifest[] = [],
 ): Analysis {
-  const ofLogs = analyzeLogs(sources, input, budget, onAssembled);
+  const ofLogs = analyzeLogs(sources, input, budget);
   const isPartial = sources.logs.some(({ parts }) => parts.some(({ name }) => isPartialFile(name)));
   const analysis = isPartial
     ? withSupportedFindings(ofLogs, sources, true)
@@ -54,20 +53,13 @@ export function analyzeSources(
   };
 }
 
-function analyzeLogs(
-  sources: LogSources,
-  input: LogRequest,
-  budget: Budget,
-  onAssembled?: (incident: Incident) => void,
-): Analysis {
+function analyzeLogs(sources: LogSources, input: LogRequest, budget: Budget): Analysis {
   const analyze = (
     logs: readonly SourceLog[],
     endsEarly: (source: number) => boolean,
     meter: Meter,
   ): Interpretation => {
     const assembled = assembleIncident(logs, LOG_FORMATS, sources.nodeNames, meter);
-    // The fallback drops events, so its clock offsets are not final.
-    if (logs === sources.logs) onAssembled?.(assembled);
     const incident = endAtFirstTruncation(assembled, endsEarly);
     const interpretation = diagnose({ ...incident, ...defined({ period: periodOf(input, incident) }) });
     return { ...interpretation, situation: { ...interpretation.situation, meter: UNMETERED } };
@@ -76,7 +68,7 @@ function analyzeLogs(
   const isSmall = logs.reduce((sum, { events }) => sum + events.length, 0) <= FALLBACK_EVENTS;
   const analyzeAll = (meter: Meter): Interpretation => analyze(logs, (source) => truncated.has(source), meter);
   const complete = isSmall ? analyzeAll(UNMETERED) : metered(withTimeReserve(budget, ANALYSIS_SHARE), analyzeAll);
-  const isExact = truncated.size === 0 && (logs[0]?.rows.table.exceeded.size ?? 0) === 0;
+  const isExact = truncated.size === 0 && sources.table.exceeded.size === 0;
   if (complete !== undefined && isExact) return withSupportedFindings(complete, sources, false);
 
   const eventsMax = Math.ceil(FALLBACK_EVENTS / logs.length);

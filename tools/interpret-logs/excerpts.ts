@@ -8,7 +8,6 @@ import { type FileLocation, readLines } from '../../src/engines/logs/input/log-p
 import { shortestSuffixes } from '../../src/engines/logs/input/path-suffixes.ts';
 import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { mentionsFailure } from '../../src/engines/logs/syntax/vocabulary.ts';
-import { pageOf } from '../../src/engines/logs/table/line-index.ts';
 import type { LogLocation, LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import { continuationRows } from '../../src/engines/logs/table/scan-rows.ts';
 import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
@@ -59,7 +58,7 @@ export function quoteLocations(
 ): Quotes {
   const following = ({ source, line }: LogLocation): LogLocation[] => {
     const { table, from, until } = (sources.logs[source] as SourceLog).rows;
-    const rows = continuationRows(table.buffers.map(pageOf), from + line - 1, until);
+    const rows = continuationRows(table.pages, from + line - 1, until);
     return rows.map((row) => ({ source, line: row - from + 1 }));
   };
   const bySource = Map.groupBy([...quoted, ...quoted.flatMap(following), ...sampled], ({ source }) => source);

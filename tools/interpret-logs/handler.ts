@@ -9,8 +9,8 @@ import { fileLocationOf } from '../../src/engines/logs/input/log-parts.ts';
 import type { CitedLine } from '../../src/engines/logs/model/event.ts';
 import { limitToPeriod } from '../../src/engines/logs/model/period.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
-import { loadSources } from '../../src/engines/logs/table/cached-sources.ts';
 import type { LogLocation, LogSources } from '../../src/engines/logs/table/log-sources.ts';
+import { readSources } from '../../src/engines/logs/table/log-sources.ts';
 import type { Signals } from '../../src/engines/logs/table/signals/read-signals.ts';
 import type { LogWriter, SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import type { Incident, IncidentEvent } from '../../src/engines/logs/table/timeline/incident.ts';
@@ -68,9 +68,9 @@ export function handleInterpretLogs(
   input: LogRequest,
   context: LogContext,
   fetches: readonly FetchManifest[] = [],
+  sources = readSources(input, context),
 ): AnsweredLogReport {
-  const { sources, onAssembled } = loadSources(input, context);
-  const interpretation = analyzeSources(sources, input, context.budget, onAssembled, fetches);
+  const interpretation = analyzeSources(sources, input, context.budget, fetches);
   const { situation, incident, digest, signals } = interpretation;
   const { response_format: format, include } = input;
   const limits = LIMITS[format === 'detailed' ? 'detailed' : 'concise'];

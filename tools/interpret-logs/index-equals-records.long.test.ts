@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, expect, test } from 'vitest';
+import { createLineWriters } from '../../src/engines/logs/testdata/varied-lines.ts';
 import { createPrng } from '../../src/kernel/prng.ts';
 import { createLogFolders } from './testdata/log-folders.ts';
 import { differencesIn } from './testdata/records.ts';
@@ -88,4 +89,8 @@ test('on lines of one shape whose routes, services and names differ', () => {
     const text = Array.from({ length: 900 }, (_, at) => form(at)).join('\n');
     expect(differencesIn({ logs: [{ text }] }).slice(0, 3)).toEqual([]);
   }
+});
+
+test.each(Object.entries(createLineWriters(createPrng(1))))('on generated lines: %s', (_, line) => {
+  expect(differencesIn({ logs: [{ text: Array.from({ length: 3000 }, line).join('\n') }] }).slice(0, 2)).toEqual([]);
 });

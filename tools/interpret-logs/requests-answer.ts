@@ -5,7 +5,8 @@ import type { Change } from '../../src/engines/logs/measure/change.ts';
 import { LIFETIME_TRENDS } from '../../src/engines/logs/measure/change.ts';
 import type { Share } from '../../src/engines/logs/measure/compare.ts';
 import type { Measurements } from '../../src/engines/logs/measure/measure.ts';
-import { isInPeriod, limitToPeriod } from '../../src/engines/logs/model/period.ts';
+import { countInPeriod } from '../../src/engines/logs/measure/request-times.ts';
+import { limitToPeriod } from '../../src/engines/logs/model/period.ts';
 import type { Span } from '../../src/engines/logs/model/time-index.ts';
 import { areNear } from '../../src/engines/logs/model/time-index.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';
@@ -157,10 +158,7 @@ export function describeTotals({ measurements, incident, digest, partial }: Anal
   const length =
     span.untilMs > span.fromMs && partial === undefined ? ` in ${formatSpan(span.untilMs - span.fromMs)}` : '';
   const read = `${count(records, 'record')}${writers.length > 1 || services > 1 ? ` from ${services > 1 ? plural(services, 'service') : plural(writers.length, 'source')}` : ''}${length}`;
-  const served = requests.services.reduce(
-    (sum, { times }) => sum + times.filter((ms) => period === undefined || isInPeriod(period, ms)).length,
-    0,
-  );
+  const served = requests.services.reduce((sum, { times }) => sum + countInPeriod(times, period), 0);
   const rejected = digest.requests.reduce((sum, { trend, count: own }) => sum + (trend === 'rejected' ? own : 0), 0);
   const parts = [
     ...(errors + warnings > 0 || mergeOrigins(logs).has('level')

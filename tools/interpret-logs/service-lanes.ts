@@ -1,6 +1,6 @@
 /** Collects the data of the page's lanes: the requests of each service over time, and its changes of state. */
 
-import { isRequest } from '../../src/engines/logs/measure/requests.ts';
+import { isRequest } from '../../src/engines/logs/measure/request-times.ts';
 import type { Period } from '../../src/engines/logs/model/period.ts';
 import type { DigestRow } from '../../src/engines/logs/report/digest.ts';
 import type { Interpretation } from '../../src/engines/logs/report/report.ts';

@@ -151,7 +151,7 @@ test('the first of thousands of logs is read in full after a slow unpacking', ()
   let nowMs = 300;
   const budget = createBudget({ steps: 1e12, deadline: { nowMs: () => nowMs, atMs: 1000, limitMs: 1000 } });
   budget.spend(1e6);
-  const limits = new ReadingLimits(budget, Array(2000).fill(100));
+  const limits = new ReadingLimits(budget, Array(2000).fill(100), 0.3);
   nowMs += 50;
   expect(limits.limitBefore(STEP, false)).toBeUndefined();
   nowMs += 200;
@@ -159,15 +159,11 @@ test('the first of thousands of logs is read in full after a slow unpacking', ()
 });
 
 test('the memory limit applies to all logs together', () => {
-  const limits = new ReadingLimits(stepBudget(1e12), [100, 100]);
-  limits.setItems(150_000);
-  expect(limits.limitBefore(STEP, false)).toBeUndefined();
-  limits.setItems(210_000);
-  expect(limits.limitBefore(STEP, false)).toBe('memory limit');
-  limits.startLog(1);
-  expect(limits.limitBefore(STEP, false)).toBeUndefined();
-  limits.setItems(200_000);
-  expect(limits.limitBefore(STEP, false)).toBe('memory limit');
+  const limits = new ReadingLimits(stepBudget(1e12), [100, 100], 0);
+  const limitAt = (items: number) => limits.limitBefore({ ...STEP, items }, false);
+  expect([limitAt(150_000), limitAt(210_000)]).toEqual([undefined, 'memory limit']);
+  limits.startLog(1, 210_000);
+  expect([limitAt(0), limitAt(200_000)]).toEqual([undefined, 'memory limit']);
 });
 
 test('more distinct messages than the index holds give a partial result, and displace no other level', async () => {

@@ -1,6 +1,8 @@
 import { productIds } from '../../src/catalog/products/catalog.ts';
 import { LOG_PRODUCTS } from '../../src/catalog/products/log-formats.ts';
 import { withArchives } from '../../src/engines/logs/input/archived-files.ts';
+import { readSourcesInThreads } from '../../src/engines/logs/table/log-sources.ts';
+import { type ReadTask, readInThread } from '../../src/engines/logs/table/read-ahead.ts';
 import { isBrief } from '../../src/runtime/registry/brief-result.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
 import { PAGE_HTML_FIELD } from '../../src/runtime/registry/result-page.ts';
@@ -100,14 +102,24 @@ export const interpretLogs = defineTool({
     if (query === undefined) {
       const given = context.providedArguments?.includes('response_format') === true ? request : {};
       const format = isBrief(given, context.showPage !== undefined) ? 'brief' : request.response_format;
-      return handleInterpretLogs({ ...input, response_format: format }, reading, fetches);
+      return handleInterpretLogs(
+        { ...input, response_format: format },
+        reading,
+        fetches,
+        await readSourcesInThreads(input, reading),
+      );
     }
     const { sql } = query;
     const report =
-      sql === undefined ? answerQuery(input, query, reading) : await answerSql(input, { ...query, sql }, reading);
+      sql === undefined ? await answerQuery(input, query, reading) : await answerSql(input, { ...query, sql }, reading);
     return withFetchNotes(report, fetches, sql);
   },
-  thread: () => (request) => runSql(request as SqlRequest),
+  thread: (context) => (message) => {
+    const request = message as ReadTask | SqlRequest;
+    return 'plan' in request
+      ? readInThread(request, { ...context, progress: () => {}, products: LOG_PRODUCTS })
+      : runSql(request);
+  },
   ignored: ignoredArguments,
   isAlwaysBrief: ({ query }) => query !== undefined,
   brief: (result, request, textBytes) =>

@@ -12,11 +12,14 @@ const LINES_MAX = 500;
 /** Returns one line per message: those that look like errors first, and the rarest among them. */
 export function unrecognizedLines(table: RecordTable): readonly UnrecognizedLine[] {
   const found = new Map<Message, { readonly position: number; count: number }>();
-  table.scan(({ message, position, isContinuation }) => {
-    if (message === undefined || message.types.size > 0 || isContinuation) return;
-    const own = found.get(message) ?? { position, count: 0 };
-    if (own.count++ === 0) found.set(message, own);
-  }, table.incident.period);
+  table.scan(
+    ({ message, position, isContinuation }) => {
+      if (message === undefined || isContinuation) return;
+      const own = found.get(message) ?? { position, count: 0 };
+      if (own.count++ === 0) found.set(message, own);
+    },
+    { period: table.incident.period, templates: ({ message }) => message?.types.size === 0 },
+  );
   return [...found]
     .sort(
       ([one, a], [other, b]) =>

@@ -55,6 +55,11 @@ function mask(text: string, isStrict: boolean): string {
   return maskCommandFields(masked, isStrict);
 }
 
+/** Whether this part of a text, which ends at spaces or quotes, may be a credential or the label of one. */
+export function mayBeCredential(part: string): boolean {
+  return LABEL_HINT.test(part) || POSITION_HINT.test(part) || maskKeyLines(replaceTokens(part, '')) !== part;
+}
+
 /** Whether text with these words may have a credential, whatever its numbers are. */
 export function mayHaveCredential(text: string): boolean {
   // The shape of a log line omits a name that follows a percent-encoded character, because it has a digit.

@@ -10,12 +10,11 @@ import { fail } from '../../kernel/failure.ts';
 import { inputText } from '../../kernel/input-text.ts';
 import { archiveFormatOf, describeUnsupported, isGzip, SNIFF_BYTES } from '../archives/archive-format.ts';
 import { failOnFile, formatPath, trySyscall } from './file-failures.ts';
+import { createChecksum } from './file-prefix.ts';
 import { encodingOf } from './text-decoder.ts';
 import { isZstd, unzstd } from './zstd.ts';
 
-export interface ByteSource {
-  readonly bytes: number;
-  readonly version: string;
+export interface ByteSource extends Pick<TextFile, 'bytes' | 'identity' | 'version'> {
   /** Returns up to `length` bytes, and none at the end. The next call may overwrite the result. */
   read(at: number, length: number): Buffer;
 }
@@ -59,7 +58,9 @@ export function textOf(stored: ByteSource, path: string, isInArchive = false): T
   }
   return {
     bytes: stored.bytes,
+    identity: stored.identity,
     version: stored.version,
+    checksum: isInArchive ? undefined : (from, until) => checksumOf(stored, from, until),
     get bytesRead() {
       return bytesRead;
     },
@@ -71,6 +72,12 @@ export function textOf(stored: ByteSource, path: string, isInArchive = false): T
   };
 }
 
+function checksumOf(source: ByteSource, from: number, until: number): string {
+  const checksum = createChecksum();
+  for (let at = from; at < until; at += CHUNK_BYTES) checksum.add(source.read(at, Math.min(CHUNK_BYTES, until - at)));
+  return checksum.end();
+}
+
 function uncompressed(source: ByteSource, path: string, isInArchive: boolean): ByteSource {
   const start = source.read(0, SNIFF_BYTES);
   const format = archiveFormatOf(start);
@@ -79,7 +86,7 @@ function uncompressed(source: ByteSource, path: string, isInArchive: boolean): B
   if (unsupported !== undefined) failOnArchive(path, unsupported);
   if (!isGzip(start) && !isZstd(start)) return source;
   const text = decompress(source, path);
-  return { bytes: text.length, version: source.version, read: (at, length) => text.subarray(at, at + length) };
+  return { bytes: text.length, read: (at, length) => text.subarray(at, at + length) };
 }
 
 function decompress(source: ByteSource, path: string): Buffer {

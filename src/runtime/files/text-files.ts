@@ -11,7 +11,7 @@ import type { Archive, TextFile, TextFiles, UnpackOptions } from '../../kernel/c
 import { fail } from '../../kernel/failure.ts';
 import { FOLDER_FILES_MAX } from '../../kernel/limits.ts';
 import { type ArchiveFormat, archiveFormatOf, SNIFF_BYTES } from '../archives/archive-format.ts';
-import { blockReader, type StoredArchive } from '../archives/block-store.ts';
+import { blockReader } from '../archives/block-store.ts';
 import { failOnFile, formatPath, trySyscall } from './file-failures.ts';
 import { listFiles } from './folder-files.ts';
 import { isInside } from './is-inside.ts';
@@ -36,11 +36,11 @@ export function createTextFiles(rootPaths: readonly string[], base = rootPaths[0
     list: (path) => listAllowed(path, base, roots),
     read: (path, use) => withSource(path, (source) => use(textOf(source, path))),
     unpack: async (path, options) => {
-      const { format, version } = withSource(path, (source) => ({
+      const { format, identity, version } = withSource(path, (source) => ({
+        ...source,
         format: archiveFormatOf(source.read(0, SNIFF_BYTES)),
-        version: source.version,
       }));
-      return format && (await unpack(path, resolveUserPath(base, path), { format, version }, options));
+      return format && (await unpack(path, resolveUserPath(base, path), { format, identity, version }, options));
     },
   };
 }
@@ -108,14 +108,18 @@ function isUnder(path: string, roots: ReadonlySet<string>): boolean {
 }
 
 const SMALL_BUFFER_BYTES = 16_384;
+/** The coarsest times of common file systems. */
+const TIME_RESOLUTION_MS = 2000;
 
 function sourceOf(file: number, path: string): ByteSource {
   const stats = fstatSync(file, { bigint: true });
   if (!stats.isFile()) failOnFile(path, stats.isDirectory() ? 'EISDIR' : 'not a regular file');
   let buffer: Buffer | undefined;
+  const isSettled = Date.now() - Number(stats.ctimeMs) > TIME_RESOLUTION_MS;
   return {
     bytes: Number(stats.size),
-    version: [stats.dev, stats.ino, stats.size, stats.mtimeNs, stats.ctimeNs].join(' '),
+    identity: `${stats.dev} ${stats.ino}`,
+    version: isSettled ? [stats.dev, stats.ino, stats.size, stats.mtimeNs, stats.ctimeNs].join(' ') : undefined,
     read: (at, length) => {
       // A buffer for a whole chunk would make each of many small files costly. A file may have grown, or report no size.
       const wanted = Math.min(length, Math.max(SMALL_BUFFER_BYTES, Number(stats.size) + 1));
@@ -128,23 +132,17 @@ function sourceOf(file: number, path: string): ByteSource {
 async function unpack(
   path: string,
   absolutePath: string,
-  { format, version }: { readonly format: ArchiveFormat; readonly version: string },
+  { format, identity, version }: Pick<TextFile, 'identity' | 'version'> & { readonly format: ArchiveFormat },
   options: UnpackOptions,
 ): Promise<Archive> {
-  const key = `archive ${version}`;
-  let entry = options.cache?.get(key);
-  if (entry === undefined) {
-    const { readArchive } = await import('../archives/read-archive.ts');
-    const { buffers, ...value } = await readArchive(absolutePath, format, formatPath(path), options);
-    entry = { value, buffers };
-    options.cache?.set(key, entry);
-  }
-  const { members, unreadable, blocks } = entry.value as Omit<StoredArchive, 'buffers'>;
-  const read = blockReader(blocks, entry.buffers);
+  const { readArchive } = await import('../archives/read-archive.ts');
+  const { members, unreadable, blocks, buffers } = await readArchive(absolutePath, format, formatPath(path), options);
+  const read = blockReader(blocks, buffers);
   const files = members.map(({ name, offset, bytes }): [string, () => TextFile] => {
     const source: ByteSource = {
       bytes,
-      version,
+      identity: `${identity} ${offset}`,
+      version: version && `${version} ${offset}`,
       read: (at, length) => read(offset + at, Math.min(length, bytes - at)),
     };
     return [name, () => textOf(source, `${path}/${name}`, true)];
@@ -152,7 +150,7 @@ async function unpack(
   return {
     members: new Map(files),
     unreadable,
-    memoryBytes: entry.buffers.reduce((sum, { byteLength }) => sum + byteLength, 0),
+    memoryBytes: buffers.reduce((sum, { byteLength }) => sum + byteLength, 0),
   };
 }
 

@@ -1,45 +1,51 @@
 /**
- * Keeps the databases that queries read, in temporary folders that only the user can open. A server keeps a database
- * for further queries until it expires. The name of a folder has the id of its process, so that a later process removes
- * what a crash left behind.
+ * Provides the database that a query reads, in a temporary folder that only the user can open. The name of the folder has
+ * the id of its process, so that a later process removes what a crash left behind.
  */
-import { createHash } from 'node:crypto';
-import { linkSync, lstatSync, mkdtempSync, readdirSync, rmSync, type Stats, utimesSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  lstatSync,
+  mkdtempSync,
+  openSync,
+  readdirSync,
+  readSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { CallCache } from '../../kernel/call-services.ts';
 import { FailureError, fail } from '../../kernel/failure.ts';
 
-const PREFIX = 'quorate-sql-';
 const FOLDER_NAME = /^quorate-sql-(\d+)-/;
-const IDLE_MS = 30 * 60_000;
-const CHECK_MS = 60_000;
-/** The databases that one process keeps. */
-const KEPT_MAX = 4;
+const BLOCK_BYTES = 2 ** 20;
 
-/**
- * Calls `use` with the path of the database that has one of these keys. If there is none, `build` writes the one of the
- * last key. Without a key, the database is removed afterward.
- */
+export interface StoredDatabase {
+  readonly cache: CallCache;
+  readonly key: string;
+  /** A database of another version is replaced. */
+  readonly version: string;
+}
+
+/** Calls `use` with the path of a copy of the stored database. If there is none, `build` writes it. */
 export async function withDatabase<Result>(
-  keys: readonly string[],
+  stored: StoredDatabase | undefined,
   build: (path: string) => Promise<void>,
   use: (path: string) => Promise<Result>,
 ): Promise<Result> {
-  removeDatabases();
-  const folder = withDiskErrors(() => newFolder('query'));
-  // Each query has its own link. So it has its own lock, which a terminated thread leaves behind, and outlives an eviction.
+  removeAbandoned();
+  const folder = withDiskErrors(() => mkdtempSync(join(tmpdir(), `quorate-sql-${process.pid}-`)));
   const path = join(folder, 'records.db');
-  const digests = keys.map((key) => createHash('sha256').update(key).digest('hex').slice(0, 32));
-  const digest = digests.at(-1);
   try {
-    if (!digests.some((each) => linkKept(each, path))) {
+    if (stored === undefined || !restore(stored, path)) {
       withDiskErrors(() => writeFileSync(path, '', { mode: 0o600 }));
       await build(path).catch((error: unknown) =>
         withDiskErrors(() => {
           throw error;
         }),
       );
-      if (digest !== undefined) keep(digest, path);
+      stored?.cache.write(stored.key, [stored.version, statSync(path).size], blocksFrom(path));
     }
     return await use(path);
   } finally {
@@ -47,66 +53,41 @@ export async function withDatabase<Result>(
   }
 }
 
-/** Starts removing expired databases. The returned function ends that, and removes all databases of this process. */
-export function expireDatabases(): () => void {
-  const removeOwn = (): void => removeDatabases(({ pid }) => pid === process.pid);
-  const first = setImmediate(removeDatabases);
-  const timer = setInterval(removeDatabases, CHECK_MS).unref();
-  process.on('exit', removeOwn);
-  return () => {
-    clearImmediate(first);
-    clearInterval(timer);
-    process.off('exit', removeOwn);
-    removeOwn();
-  };
+function restore({ cache, key, version }: StoredDatabase, path: string): boolean {
+  const entry = cache.read(key);
+  const [storedVersion, bytes = 0] = (entry?.value ?? []) as [string?, number?];
+  return storedVersion === version && entry?.fill(blocksInto(path, bytes)) === true;
 }
 
-function newFolder(label: string): string {
-  return mkdtempSync(join(tmpdir(), `${PREFIX}${process.pid}-${label}-`));
+function* blocksFrom(path: string): Generator<Uint8Array> {
+  const [file, block] = [openSync(path, 'r'), Buffer.alloc(BLOCK_BYTES)];
+  try {
+    for (let length = readSync(file, block); length > 0; length = readSync(file, block))
+      yield block.subarray(0, length);
+  } finally {
+    closeSync(file);
+  }
 }
 
-function linkKept(digest: string, path: string): boolean {
-  const kept = listFolders().find((folder) => folder.pid === process.pid && folder.path.includes(digest));
-  if (kept === undefined) return false;
-  succeeds(() => utimesSync(kept.path, new Date(), new Date()));
-  return succeeds(() => linkSync(join(kept.path, 'records.db'), path));
+function* blocksInto(path: string, bytes: number): Generator<Uint8Array> {
+  const buffer = Buffer.alloc(BLOCK_BYTES);
+  for (let at = 0; at < bytes; at += BLOCK_BYTES) {
+    const block = buffer.subarray(0, bytes - at);
+    yield block;
+    writeFileSync(path, block, { flag: 'a', mode: 0o600 });
+  }
 }
 
-/** On a file system without hard links, every query builds its own database. */
-function keep(digest: string, path: string): void {
-  const kept = listFolders().filter((folder) => folder.pid === process.pid && !folder.path.includes('-query-'));
-  for (const old of kept.sort((a, b) => b.usedMs - a.usedMs).slice(KEPT_MAX - 1)) remove(old.path);
-  succeeds(() => linkSync(path, join(newFolder(digest), 'records.db')));
-}
-
-interface Folder {
-  readonly path: string;
-  readonly pid: number;
-  readonly usedMs: number;
-}
-
-/** Lists only the user's own folders, because the temporary directory is shared. */
-function listFolders(): Folder[] {
-  let names: string[] = [];
-  succeeds(() => (names = readdirSync(tmpdir())));
-  return names.flatMap((name) => {
-    const pid = FOLDER_NAME.exec(name)?.[1];
-    const path = join(tmpdir(), name);
-    const stats = pid === undefined ? undefined : lstatSync(path, { throwIfNoEntry: false });
-    return stats !== undefined && isOwnFolder(stats) ? [{ path, pid: Number(pid), usedMs: stats.mtimeMs }] : [];
+/** Removes only the user's own folders, because the temporary directory is shared. */
+function removeAbandoned(): void {
+  succeeds(() => {
+    for (const name of readdirSync(tmpdir())) {
+      const [pid, path] = [FOLDER_NAME.exec(name)?.[1], join(tmpdir(), name)];
+      const stats = pid === undefined ? undefined : lstatSync(path, { throwIfNoEntry: false });
+      const isOwn = stats?.isDirectory() === true && stats.uid === (process.getuid?.() ?? stats.uid);
+      if (isOwn && !succeeds(() => process.kill(Number(pid), 0))) remove(path);
+    }
   });
-}
-
-function isOwnFolder(stats: Stats): boolean {
-  return stats.isDirectory() && stats.uid === (process.getuid?.() ?? stats.uid);
-}
-
-function isAbandoned({ pid, usedMs }: Folder): boolean {
-  return Date.now() - usedMs > IDLE_MS || !succeeds(() => process.kill(pid, 0));
-}
-
-function removeDatabases(isRemoved = isAbandoned): void {
-  for (const { path } of listFolders().filter(isRemoved)) remove(path);
 }
 
 function remove(folder: string): void {

@@ -17,6 +17,11 @@ export function stateDirectory(environment: Environment): string {
   return join(resolve(environment.HOME || homeDirectory()), '.local', 'state', 'quorate');
 }
 
+/** The directory of the cache inside a run store. */
+export function cacheDirectory(runs: string): string {
+  return join(runs, 'cache');
+}
+
 /** The directory of the run store inside a state directory. */
 export function runDirectory(state: string): string {
   return join(state, 'runs');

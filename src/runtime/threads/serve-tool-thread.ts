@@ -1,15 +1,18 @@
 /** The body of a thread from `context.threads`: passes each message to the tool's `thread` handler, in order. */
+
 import { type MessagePort, parentPort, workerData } from 'node:worker_threads';
 import { createBudget } from '../../kernel/budget.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { createTextFiles, createUnrestrictedFiles } from '../files/text-files.ts';
 import type { FindTool } from '../registry/tool-registry.ts';
 import { encodeError, processClockMs } from '../sandboxes/thread-messages.ts';
+import { createCallCache } from '../store/call-cache.ts';
 import type { ToolThreadReply, ToolThreadStart } from './tool-threads.ts';
 
 /** Call it from the thread's entry point if `workerData.isToolThread` is set. */
 export async function serveToolThread(findTool: FindTool): Promise<void> {
-  const { toolName, fileRoots, workingDirectory, limitMs, deadlineMs, cancelled } = workerData as ToolThreadStart;
+  const { toolName, fileRoots, workingDirectory, cacheDirectory, limitMs, deadlineMs, cancelled } =
+    workerData as ToolThreadStart;
   const port = parentPort as MessagePort;
   const { thread } = await findTool(toolName);
   invariant(thread !== undefined, `${toolName} defines a thread function`);
@@ -18,6 +21,7 @@ export async function serveToolThread(findTool: FindTool): Promise<void> {
       fileRoots === 'all'
         ? createUnrestrictedFiles(workingDirectory ?? '.')
         : createTextFiles(fileRoots, workingDirectory),
+    cache: cacheDirectory === undefined ? undefined : createCallCache(cacheDirectory),
     budget: createBudget({
       steps: Number.MAX_SAFE_INTEGER,
       deadline: { nowMs: processClockMs, atMs: deadlineMs, limitMs },

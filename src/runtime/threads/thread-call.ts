@@ -3,14 +3,11 @@ import { type Pool, TerminateError } from 'workerpool';
 import type { Result } from '../../kernel/failure.ts';
 import type { UsedFiles } from '../files/input-files.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
-import type { CacheStore } from '../store/call-cache.ts';
 import type { JobEvent } from './job-worker.ts';
 import type { CallOptions } from './tool-executor.ts';
 import type { WorkerCall, WorkerEvent } from './tool-worker.ts';
 
-export interface ThreadCall
-  extends Omit<WorkerCall, 'wantsProgress' | 'wantsPage' | 'wantsInputs' | 'cached' | 'cancelled'> {
-  readonly cache?: CacheStore;
+export interface ThreadCall extends Omit<WorkerCall, 'wantsProgress' | 'wantsPage' | 'wantsInputs' | 'cancelled'> {
   readonly progress: CallOptions['progress'];
   readonly showPage?: CallOptions['showPage'];
   /** Receives the files that the call read and saved. */
@@ -30,7 +27,7 @@ const WORKER_TERMINATED_MESSAGE = 'Worker is terminated';
 /** Returns undefined if `stopSignal` aborts first. Rejects if the thread crashes. */
 export async function runOnThread(
   pool: Pool,
-  { progress, showPage, onInputs, interruption, cache, onJobEvent, ...call }: ThreadCall,
+  { progress, showPage, onInputs, interruption, onJobEvent, ...call }: ThreadCall,
   onStart: (thread: string | undefined) => void,
   stopSignal: AbortSignal,
 ): Promise<Result<ToolResult> | undefined> {
@@ -45,7 +42,6 @@ export async function runOnThread(
       } else if ('page' in event) showPage?.(event.page);
       else if ('job' in event) onJobEvent?.(event.job);
       else if ('inputs' in event) onInputs?.(event);
-      else if ('cacheUse' in event) cache?.record(call.toolName, event.cacheUse);
       else progress?.(event.done, event.total, event.message);
     };
     const request: WorkerCall = {
@@ -53,7 +49,6 @@ export async function runOnThread(
       wantsProgress: progress !== undefined,
       wantsPage: showPage !== undefined,
       wantsInputs: onInputs !== undefined,
-      cached: cache?.entriesOf(call.toolName),
       cancelled,
     };
     const task = pool.exec('call', [request], { on: listen });

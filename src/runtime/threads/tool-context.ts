@@ -2,14 +2,16 @@
  * Builds the context of a call for any executor: seed, budget, progress, cancellation, and the run and checkpoint
  * stores.
  */
+
 import { type Budget, createBudget } from '../../kernel/budget.ts';
-import type { CallCache, CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
+import type { CheckpointStore, TextFiles } from '../../kernel/call-services.ts';
 import { attempt } from '../../kernel/failure.ts';
 import { TIME_LIMIT_MS_DEFAULT, TIMER_MS_MAX, timeLimitMsFor } from '../../kernel/limits.ts';
 import type { Programs } from '../../kernel/programs.ts';
 import { NO_PROGRAMS } from '../programs/no-programs.ts';
 import type { RunReader, RunWriter, ToolContext } from '../registry/define-tool.ts';
 import type { AnyTool } from '../registry/tool-registry.ts';
+import type { FileCache } from '../store/call-cache.ts';
 import { type PartRunner, runPartsInline } from './parts.ts';
 import { runWithTimeout } from './run-with-timeout.ts';
 import { throttleProgress } from './throttle-progress.ts';
@@ -23,7 +25,7 @@ export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPat
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
   readonly files: TextFiles;
-  readonly cache?: CallCache | undefined;
+  readonly cache?: FileCache | undefined;
   /** By default, no programs may be started. */
   readonly programs?: Programs | undefined;
   /** A monotonic clock. */
@@ -101,7 +103,11 @@ export function createToolContext(
     threads:
       environment.threads === undefined
         ? NO_THREADS
-        : createToolThreads(environment.threads, tool.name, { limitMs, remainingMs, signal }),
+        : createToolThreads({ ...environment.threads, cacheDirectory: environment.cache?.directory }, tool.name, {
+            limitMs,
+            remainingMs,
+            signal,
+          }),
   };
 }
 

@@ -14,6 +14,7 @@ export interface ToolThreadOptions {
   /** Directories in which a thread may read files; `'all'` for the library, whose caller is not confined. */
   readonly fileRoots: readonly string[] | 'all';
   readonly workingDirectory?: string | undefined;
+  readonly cacheDirectory?: string | undefined;
   /** Default: one per core. */
   readonly defaultCount?: number | undefined;
   /** Default: no limit. */
@@ -30,7 +31,8 @@ interface CallLimits {
 }
 
 /** The `workerData` of a tool thread. */
-export interface ToolThreadStart extends Pick<ToolThreadOptions, 'script' | 'fileRoots' | 'workingDirectory'> {
+export interface ToolThreadStart
+  extends Pick<ToolThreadOptions, 'script' | 'fileRoots' | 'workingDirectory' | 'cacheDirectory'> {
   readonly isToolThread: true;
   readonly toolName: string;
   readonly limitMs: number;
@@ -53,7 +55,7 @@ export const NO_THREADS: Threads = {
 };
 
 export function createToolThreads(options: ToolThreadOptions, toolName: string, limits: CallLimits): Threads {
-  const { script, fileRoots, workingDirectory, countMax = Number.POSITIVE_INFINITY } = options;
+  const { script, fileRoots, workingDirectory, cacheDirectory, countMax = Number.POSITIVE_INFINITY } = options;
   const { limitMs, remainingMs, signal } = limits;
   let isFirst = true;
   return {
@@ -65,7 +67,7 @@ export function createToolThreads(options: ToolThreadOptions, toolName: string, 
       isFirst = false;
       const cancelled = options.cancelled ?? new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
       const deadlineMs = processClockMs() + remainingMs();
-      const start = { script, fileRoots, workingDirectory, toolName, limitMs, deadlineMs, cancelled };
+      const start = { script, fileRoots, workingDirectory, cacheDirectory, toolName, limitMs, deadlineMs, cancelled };
       return startThread({ ...start, isToolThread: true }, signal);
     },
     receive: () => setImmediate(),

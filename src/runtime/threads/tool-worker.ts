@@ -10,7 +10,6 @@ import { performance } from 'node:perf_hooks';
 import { workerData } from 'node:worker_threads';
 import { worker, workerEmit } from 'workerpool';
 import { createBudget } from '../../kernel/budget.ts';
-import type { CallCache } from '../../kernel/call-services.ts';
 import type { Result } from '../../kernel/failure.ts';
 import { invariant } from '../../kernel/invariant.ts';
 import { confinedTo, type ProgramScope } from '../files/find-program.ts';
@@ -22,9 +21,10 @@ import { callTool } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
 import { createSources } from '../sources/telemetry-sources.ts';
-import { type CacheUse, collectGarbage, createCallCache, type SharedEntries } from '../store/call-cache.ts';
+import { createCallCache } from '../store/call-cache.ts';
 import { createFileCheckpointStore } from '../store/checkpoint-store.ts';
 import { createFileRunStore } from '../store/run-store.ts';
+import { cacheDirectory } from '../store/state-directory.ts';
 import { currentThreadPath } from '../thread-time.ts';
 import { cancelledCall } from './call-failures.ts';
 import { type JobEvent, type JobStart, JobWorker } from './job-worker.ts';
@@ -50,20 +50,14 @@ export interface WorkerCall {
   readonly wantsPage: boolean;
   /** Whether to report the files that the call read, in an `InputsEvent` before the result. */
   readonly wantsInputs: boolean;
-  /** The tool's cache entries; absent if the pool has no cache. */
-  readonly cached?: SharedEntries | undefined;
   /** One shared 32-bit integer; nonzero once the call is canceled or interrupted. */
   readonly cancelled: Int32Array;
   /** Present if the call may continue in the background. */
   readonly job?: JobStart | undefined;
 }
 
-/** Events that a worker emits during a call: start, progress, the HTML page, the recorded inputs, cache use and job events. */
-export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | UsedFiles | CacheEvent | { readonly job: JobEvent };
-
-interface CacheEvent {
-  readonly cacheUse: CacheUse;
-}
+/** Events that a worker emits during a call: start, progress, the HTML page, the recorded inputs and job events. */
+export type WorkerEvent = StartEvent | ProgressEvent | PageEvent | UsedFiles | { readonly job: JobEvent };
 
 interface StartEvent {
   /** See `currentThreadPath`. */
@@ -139,9 +133,9 @@ export function startToolWorker(findTool: FindTool): void {
     const recorder = request.wantsInputs ? new InputRecorder(places) : undefined;
     const job = request.job && new JobWorker(tool.value, request.job, places, emitJobEvent, () => controller.abort());
     const observer = recorder ?? job?.watcher;
-    const memory = trackMemory(request);
+    const memory = trackMemory();
     const environment = {
-      cache: memory.cache,
+      cache: createCallCache(cacheDirectory(runDirectory)),
       programs: programs && (observer?.watch(programs) ?? programs),
       runs,
       sources,
@@ -195,28 +189,22 @@ function emitJobEvent(job: JobEvent): void {
 }
 
 interface CallMemory {
-  readonly cache: CallCache | undefined;
   readonly onThreadStart: () => void;
   /** Schedules what frees the call's memory, if anything has to. */
   readonly releaseWhenIdle: () => NodeJS.Timeout | undefined;
 }
 
-function trackMemory({ cached }: WorkerCall): CallMemory {
+function trackMemory(): CallMemory {
   // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
   let mayShareMemory = false;
-  let usesCache = (cached?.size ?? 0) > 0;
-  const onCacheUse = (cacheUse: CacheUse): void => {
-    usesCache = true;
-    workerEmit({ cacheUse } satisfies WorkerEvent);
-  };
+  const rssBytes = process.memoryUsage.rss();
   return {
-    cache: cached && createCallCache(cached, onCacheUse),
     onThreadStart: () => {
       mayShareMemory = true;
     },
     releaseWhenIdle: () => {
-      if (mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX) return setTimeout(() => process.exit(), IDLE_MS);
-      return usesCache ? setTimeout(collectGarbage, IDLE_MS) : undefined;
+      const bytes = Math.max(threadMemoryBytes(), process.memoryUsage.rss() - rssBytes);
+      return mayShareMemory || bytes > IDLE_BYTES_MAX ? setTimeout(() => process.exit(), IDLE_MS) : undefined;
     },
   };
 }

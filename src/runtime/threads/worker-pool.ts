@@ -16,9 +16,8 @@ import type { Pool } from 'workerpool';
 import { defined } from '../../kernel/defined.ts';
 import { TIME_LIMIT_MS_DEFAULT, TIMER_MS_MAX } from '../../kernel/limits.ts';
 import type { CallOutcome } from '../registry/call-tool.ts';
-import { expireDatabases } from '../sql/database-files.ts';
-import { CacheStore } from '../store/call-cache.ts';
-import { runDirectory } from '../store/state-directory.ts';
+import { evict } from '../store/call-cache.ts';
+import { cacheDirectory, runDirectory } from '../store/state-directory.ts';
 import { threadCpuMs } from '../thread-time.ts';
 import { longWaitCall, queueFullCall, timedOutCall } from './call-failures.ts';
 import type { Job, JobRunner } from './job.ts';
@@ -49,6 +48,8 @@ const QUICK_CALL_WALL_TIME_FACTOR = 20;
  * Wait estimates are pessimistic, so calls are rejected on that basis only after their lane has stalled for this long.
  */
 const STALL_TIMEOUT_MS = 2_000;
+/** An idle server also removes the expired entries of the cache. */
+const EXPIRY_CHECK_MS = 3_600_000;
 /** A thread that exceeds this limit is terminated with its call, to protect the other threads. */
 export const THREAD_HEAP_MAX_MB = 2_048;
 
@@ -91,8 +92,10 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
   const nowMs = (): number => performance.now();
   const lanes = createLanes({ threads: workersMax, waitingMax, waitingPerClientMax, quickMs, nowMs });
   const longTools = new Set(options.longTools);
-  const cache = new CacheStore();
-  const stopExpiry = expireDatabases();
+  const expiry = setInterval(
+    () => evict(cacheDirectory(runDirectory(options.stateDirectory))),
+    EXPIRY_CHECK_MS,
+  ).unref();
   /** By whether the pool is the warm one. */
   const pools = new Map<boolean, Pool>();
   let isWarmBusy = false;
@@ -104,7 +107,7 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
     const pool = pools.get(isWarm) ?? startPool(options, isWarm ? 1 : workersMax + limits.jobsMax);
     pools.set(isWarm, pool);
     const { callTimeMaxMs } = limits;
-    const queue = { pool, isWarm, cache, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs };
+    const queue = { pool, isWarm, lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, quickMs };
     try {
       return await runInLane(queue, job, checkpoint);
     } finally {
@@ -116,9 +119,8 @@ export function createPooledExecutor(options: PooledExecutorOptions): ToolExecut
     call: (toolName, args, callOptions) => jobs.call(toolName, args, callOptions),
     close: async () => {
       jobs.close();
-      cache.clear();
+      clearInterval(expiry);
       await Promise.all([...pools.values()].map(stopThreads));
-      stopExpiry();
     },
   };
 }
@@ -150,7 +152,6 @@ function toFileUrl(script: URL | string): URL {
 interface Queue {
   readonly pool: Pool;
   readonly isWarm: boolean;
-  readonly cache: CacheStore;
   readonly lanes: Lanes;
   readonly longTools: ReadonlySet<string>;
   readonly waitingMax: number;
@@ -160,7 +161,7 @@ interface Queue {
 }
 
 async function runInLane(queue: Queue, job: Job, checkpoint: string | undefined): Promise<CallOutcome> {
-  const { lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, cache, isWarm } = queue;
+  const { lanes, longTools, waitingMax, callTimeMaxMs, stallTimeoutMs, isWarm } = queue;
   const { client, toolName, argsText, fileRoots, wantsPage, timeLimitMs: requestedMs } = job.request;
   const timeLimitMs = checkpoint === undefined ? undefined : RESUMED_TIME_LIMIT_MS;
   const limitMs = requestedMs ?? timeLimitMs ?? TIME_LIMIT_MS_DEFAULT;
@@ -186,7 +187,6 @@ async function runInLane(queue: Queue, job: Job, checkpoint: string | undefined)
     argsText,
     fileRoots,
     timeLimitMs,
-    cache,
     isWarm,
     progress: job.onProgress,
     showPage: wantsPage ? showPage : undefined,

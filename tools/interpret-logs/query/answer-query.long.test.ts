@@ -1,22 +1,15 @@
 /** Compares queries with a naive search of the generated lines, and tests their limits and the cache. */
-import { appendFileSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { countTokens } from 'gpt-tokenizer/encoding/o200k_base';
 import { afterAll, describe, expect, test } from 'vitest';
 import { caseCount } from '../../../scripts/testdata/test-size.ts';
-import type { CallCache, TextFiles } from '../../../src/kernel/call-services.ts';
 import { createPrng } from '../../../src/kernel/prng.ts';
 import { zipOf } from '../../../src/runtime/archives/testdata/write-archives.ts';
-import { createTextFiles } from '../../../src/runtime/files/text-files.ts';
-import { CacheStore, createCallCache } from '../../../src/runtime/store/call-cache.ts';
 import { createLogFolders } from '../testdata/log-folders.ts';
 
-const { root, write, call, remove } = createLogFolders();
+const { write, call, remove } = createLogFolders();
 afterAll(remove);
-
-const store = new CacheStore();
-const cacheNow = (): CallCache => createCallCache(store.entriesOf('logs'), (use) => store.record('logs', use));
 
 interface Line {
   readonly at: string;
@@ -96,10 +89,7 @@ function randomQuery(seed: number) {
       isInPeriod(ms),
   );
   const ask = (extra: object) =>
-    call(
-      { paths: [seed % 2 === 0 ? FOLDER : ARCHIVE], ...period, query: { ...query, ...extra } },
-      { cache: cacheNow() },
-    );
+    call({ paths: [seed % 2 === 0 ? FOLDER : ARCHIVE], ...period, query: { ...query, ...extra } });
   return { prng, limit: query.limit, expected, ask };
 }
 
@@ -222,7 +212,7 @@ test.each([
   { since: '2030-01-01', query: {} },
   { since: '2030-01-01', query: { templates: 'new' } },
 ])('an empty result costs under 60 tokens: %j', async (args) => {
-  expect(countTokens(JSON.stringify(await call({ paths: [FOLDER], ...args }, { cache: cacheNow() })))).toBeLessThan(60);
+  expect(countTokens(JSON.stringify(await call({ paths: [FOLDER], ...args })))).toBeLessThan(60);
 });
 
 test.each(['match', 'exclude'])(
@@ -260,24 +250,4 @@ test('the query that a diagnosis suggests returns the cited line', async () => {
   const { next_steps: steps } = await call({ paths, response_format: 'brief' });
   const suggested = { query: JSON.parse(/query=(\{.*?\})/.exec(steps[0] ?? '')?.[1] ?? '') };
   expect((await call({ paths, ...suggested })).lines).toMatchObject([{ at: 'db.log:1' }]);
-});
-
-test('later calls reuse the parsed logs until a file changes', async () => {
-  const paths = [write({ 'n1.log': textOf('n1.log') + DAYS })];
-  const real = createTextFiles([root]);
-  let parses = 0;
-  // Only the parser reads `bytesRead`, for its progress reports; a query without patterns does not.
-  const files: TextFiles = {
-    ...real,
-    read: (path, use) => real.read(path, (file) => use(Object.create(file, { bytesRead: { get: () => parses++ } }))),
-  };
-  const cached = (args: object) => call({ paths, ...args }, { files, cache: cacheNow() });
-  const first = await cached({});
-  expect(parses).toBeGreaterThan(0);
-  parses = 0;
-  expect(await cached({})).toEqual(first);
-  expect(await cached({ query: { templates: 'all' } })).toEqual(await call({ paths, query: { templates: 'all' } }));
-  expect(parses).toBe(0);
-  appendFileSync(join(root, ...paths, 'n1.log'), at('30 00:00:00', 'appended'));
-  expect((await cached({ since: '03-30', query: {} })).lines).toMatchObject([{ excerpt: 'appended' }]);
 });

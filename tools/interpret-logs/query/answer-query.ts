@@ -41,15 +41,17 @@ interface OpenQuery {
   readonly context: LogContext;
 }
 
-export function answerQuery(input: LogRequest, query: LogQuery, context: LogContext): AnsweredLogReport {
+export async function answerQuery(input: LogRequest, query: LogQuery, context: LogContext): Promise<AnsweredLogReport> {
   const [match, exclude] = [patternOf(query, 'match'), patternOf(query, 'exclude')];
   if (query.templates === 'new' && query.baseline === undefined && input.since === undefined) failWithoutBaseline();
-  const logs = loadIndexedLogs(input, context);
+  const logs = await loadIndexedLogs(input, context);
   const filter = filterOf(input, query, logs);
   const matcher = match === undefined && exclude === undefined ? undefined : createLineMatcher(match, exclude);
   const search = new Search(logs, filter, matcher, context);
   const open = { input, query, logs, search, context };
-  const selection = asksForTemplates(query) ? answerWithTemplates(open, filter.period) : answerWithLines(open, match);
+  const selection = asksForTemplates(query)
+    ? await answerWithTemplates(open, filter.period)
+    : answerWithLines(open, match);
   const gaps = [...(search.stoppedBy === undefined ? [] : [STOPPED_BY[search.stoppedBy]]), ...(selection.gaps ?? [])];
   const answer = {
     outcome: `${selection.description}.`,
@@ -131,15 +133,15 @@ function matchOffsets(
   return offsets;
 }
 
-function answerWithTemplates(
+async function answerWithTemplates(
   { input, query, logs, search, context }: OpenQuery,
   period: Period | undefined,
-): Selection {
+): Promise<Selection> {
   const { offset = 0, limit = LIMIT_DEFAULT } = query;
   const isNew = query.templates !== 'all';
   const healthy =
     isNew && query.baseline !== undefined
-      ? loadIndexedLogs({ paths: query.baseline, roles: input.roles }, context)
+      ? await loadIndexedLogs({ paths: query.baseline, roles: input.roles }, context)
       : undefined;
   const baseline = isNew
     ? shapesIn(healthy ?? logs, healthy === undefined ? periodBefore(period, search) : undefined)

@@ -1,15 +1,15 @@
 /** Runs SQL queries as a server does: in threads of the built program. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, existsSync, mkdirSync, readdirSync, statSync, utimesSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { builtProgram } from '../../../scripts/build/testdata/built-program.ts';
-import type { CacheEntry } from '../../../src/kernel/call-services.ts';
-import { expireDatabases } from '../../../src/runtime/sql/database-files.ts';
 import { runSelect } from '../../../src/runtime/sql/select.ts';
 import { writeTables } from '../../../src/runtime/sql/sqlite.ts';
+import { createCallCache } from '../../../src/runtime/store/call-cache.ts';
 import { createLogFolders } from '../testdata/log-folders.ts';
 import { SQL_EXAMPLES } from './table-schema.ts';
 
@@ -129,28 +129,24 @@ test.each([
   expect((await select(sql)).summary).toContain(warning);
 });
 
-test('a server reuses its private table until a file changes, and removes it at expiry', async () => {
-  const entries = new Map<string, CacheEntry>();
-  const cache = {
-    get: (key: string) => entries.get(key),
-    set: (key: string, entry: CacheEntry) => void entries.set(key, entry),
+test('a later call reuses the table of large logs until a file changes', async () => {
+  const own = {
+    paths: [write({ 'cart-0.log': `${Array.from({ length: 40_000 }, (_, at) => line(at)).join('\n')}\n` })],
   };
-  const own = { paths: [write({ 'cart-0.log': LOG })] };
-  const count = async () => (await select('SELECT count(*) FROM logs', own, { cache })).rows;
-  const kept = () => readdirSync(temporary).map((name) => statSync(join(temporary, name, 'records.db')));
-  await count();
-  const [first] = kept();
-  expect([first!.mode & 0o777, statSync(join(temporary, readdirSync(temporary)[0]!)).mode & 0o777]).toEqual([
-    0o600, 0o700,
+  const cache = createCallCache(join(root, 'cache'));
+  const writes = vi.spyOn(cache, 'write');
+  const count = async () => {
+    // A file that has just changed has no version.
+    await sleep(2100);
+    const { rows } = await select("SELECT count(*) FROM logs WHERE message LIKE '%done'", own, { cache });
+    return [rows, writes.mock.calls.filter(([key]) => key.startsWith('table')).length];
+  };
+  expect([await count(), await count()]).toEqual([
+    [[[40_000]], 1],
+    [[[40_000]], 1],
   ]);
-  expect([await count(), kept()]).toMatchObject([[[600]], [{ ino: first!.ino, mtimeMs: first!.mtimeMs }]]);
-  appendFileSync(join(root, own.paths[0]!, 'cart-0.log'), line(600));
-  expect([await count(), kept().length]).toEqual([[[601]], 2]);
-  utimesSync(join(temporary, readdirSync(temporary)[0]!), 0, 0);
-  const stop = expireDatabases();
-  await vi.waitFor(() => expect(kept()).toHaveLength(1));
-  stop();
-  expect(kept()).toEqual([]);
+  appendFileSync(join(root, own.paths[0]!, 'cart-0.log'), line(40_000));
+  expect([await count(), readdirSync(temporary)]).toEqual([[[[40_001]], 2], []]);
 });
 
 test('the next query removes the table of a process that was killed', async () => {

@@ -4,11 +4,11 @@ import type { LogContext } from '../../../src/engines/logs/input/log-call.ts';
 import type { Period } from '../../../src/engines/logs/model/period.ts';
 import { PLACEHOLDER_YEAR } from '../../../src/engines/logs/syntax/timestamp.ts';
 import { type IndexedLogs, loadIndexedLogs } from '../../../src/engines/logs/table/indexed-logs.ts';
-import { logCacheOf } from '../../../src/engines/logs/table/log-cache.ts';
+import { STORED_BYTES_MIN } from '../../../src/engines/logs/table/parse-log.ts';
 import { indexRows, isInIndex } from '../../../src/engines/logs/table/search/index-rows.ts';
 import { countRecords, type Row, recordRows, sourceRows } from '../../../src/engines/logs/table/search/record-rows.ts';
 import { withTimeReserve } from '../../../src/kernel/budget.ts';
-import { fail, renderReceived } from '../../../src/kernel/failure.ts';
+import { attempt, fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
 import { arg, args, type Text, text } from '../../../src/kernel/text.ts';
@@ -53,7 +53,9 @@ async function answerInThread(
   thread: SqlThread,
 ): Promise<AnsweredLogReport> {
   const { columns } = outcomeOf(await thread.check({ tables: TABLES, sql }), sql, context);
-  const logs = loadIndexedLogs(input, context);
+  // A file that changes during the read then has another version.
+  const files = stampFiles(input, context);
+  const logs = await loadIndexedLogs(input, context);
   const period = periodOf(input, logs.fromMs === undefined ? (logs.signals ?? logs) : logs);
   const stats = countRecords(logs, period);
   const records = stats.reduce((sum, each) => sum + each.records, 0);
@@ -73,13 +75,13 @@ async function answerInThread(
     };
     await writeTables(path, indexed === undefined ? TABLES : tablesWith(indexed), rows);
   };
-  const cache = logs.isRepeatable ? logCacheOf(input, context) : undefined;
-  const whole = cache && JSON.stringify([cache.key, String(period?.fromMs), String(period?.untilMs), period?.isDaily]);
-  const keys = whole === undefined ? [] : indexed === undefined ? [whole] : [whole, `${whole} ${indexed.join()}`];
+  const { cache } = context;
+  const key = `table ${JSON.stringify([files?.key, String(period?.fromMs), String(period?.untilMs), period?.isDaily, indexed])}`;
+  const stored = cache && files && logs.isRepeatable ? { cache, key, version: files.version } : undefined;
   const bytesMax = ROWS_BYTES[input.response_format];
   // From here on, a terminated process would leave its table behind.
   context.abortOnInterrupt?.();
-  const outcome = await withDatabase(keys, build, (path) =>
+  const outcome = await withDatabase(stored, build, (path) =>
     thread.select({ path, sql, offset, limit, records: records + ofSignals.count, cellLengthMax: bytesMax + 1 }),
   );
   const selected = outcomeOf(outcome, sql, context);
@@ -95,6 +97,24 @@ async function answerInThread(
     nextSteps: [nextStepOf(selected, fitted, offset)],
   };
   return queryReport(input, logs, answer, { columns: [...selected.columns], rows: fitted.rows });
+}
+
+/** Returns undefined if the table of these logs is not stored, because they are small or have just changed. */
+function stampFiles(
+  { paths = [], nodes, system, roles }: LogRequest,
+  { files }: LogContext,
+): { readonly key: string; readonly version: string } | undefined {
+  const stamps = paths
+    .flatMap((path) => files.list(path))
+    .map((path) => {
+      const read = attempt(() =>
+        files.read(path, ({ identity, version, bytes }) => ({ path, identity, version, bytes })),
+      );
+      return read.ok ? read.value : { path, identity: '', version: read.failure.message, bytes: 0 };
+    });
+  const bytes = stamps.reduce((sum, each) => sum + each.bytes, 0);
+  if (bytes < STORED_BYTES_MIN.call || stamps.some(({ version }) => version === undefined)) return undefined;
+  return { key: JSON.stringify([paths, stamps[0]?.identity, nodes, system, roles]), version: JSON.stringify(stamps) };
 }
 
 function outcomeOf<Outcome extends object>(

@@ -4,7 +4,8 @@ import { type LogInput } from '../../../src/engines/logs/input/log-call.ts';
 import { stepBudget } from '../../../src/kernel/budget.ts';
 import { createTextFiles } from '../../../src/runtime/files/text-files.ts';
 import type { SqlValue } from '../../../src/runtime/sql/sqlite.ts';
-import { type IndexedLogs, loadIndexedLogs } from '../../../src/engines/logs/table/indexed-logs.ts';
+import { type IndexedLogs, indexLogs } from '../../../src/engines/logs/table/indexed-logs.ts';
+import { readSources } from '../../../src/engines/logs/table/log-sources.ts';
 import { durationMsAt, PAGE_ROWS } from '../../../src/engines/logs/table/line-index.ts';
 import { traceHashOf } from '../../../src/engines/logs/decode/word-places.ts';
 import { rereadRecord } from '../../../src/engines/logs/decode/reread.ts';
@@ -17,7 +18,7 @@ export type TestRecord = Record<keyof typeof TABLES.logs, SqlValue>;
 
 function load(input: LogInput, root: string): IndexedLogs {
   const context = { budget: stepBudget(Number.MAX_SAFE_INTEGER), progress: () => {}, products: LOG_PRODUCTS, files: createTextFiles([root]) };
-  return loadIndexedLogs(input, context);
+  return indexLogs(readSources(input, context), context);
 }
 
 export function recordsOf(input: LogInput, root = '/'): TestRecord[] {

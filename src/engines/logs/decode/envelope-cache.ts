@@ -25,7 +25,7 @@ export class EnvelopeCache {
 
   open(text: string, hash: ShapeHash, layout: LineLayout): Envelope | undefined {
     const known = this.shapes.get(keyOf(hash)) ?? this.add(text, hash);
-    const isDoubtful = known.mayHaveCredential || hash.hasLongWord || text.length > SHAPE_LENGTH_MAX;
+    const isDoubtful = known.mayHaveCredential || hash.longUntil > 0 || text.length > SHAPE_LENGTH_MAX;
     const masked = isDoubtful ? maskCredentials(text) : text;
     this.isMasked = masked !== text;
     const object = parseObject(masked);

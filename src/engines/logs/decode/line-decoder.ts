@@ -2,7 +2,8 @@
  * Decodes one line at a time: it removes prefixes and envelopes, masks credentials, and finds the writer, the time, the
  * level and the shape of the program's own line. It keeps no state between lines, so any line can be decoded again.
  */
-import { maskCredentials } from '../../../kernel/credentials/mask.ts';
+
+import { maskCredentials, mayBeCredential } from '../../../kernel/credentials/mask.ts';
 import { type Entry, entryOfLabels, firstLine, isPodField, writerOf } from '../syntax/envelope.ts';
 import { numberAt, readTimeAt, readTimeValue } from '../syntax/field-time.ts';
 import { textOf } from '../syntax/fields.ts';
@@ -19,31 +20,17 @@ import {
   replaceOwnLine,
 } from '../syntax/line-head.ts';
 import { LINE_LENGTH_MAX, plainText } from '../syntax/lines.ts';
-import { emptyShapeHash, readShapeHash, type ShapeHash } from '../syntax/message-shape.ts';
+import { emptyShapeHash, readShapeHash, SHAPE_LENGTH_MAX, type ShapeHash } from '../syntax/message-shape.ts';
 import { type AssignedRoles, levelOfField, type RoleKeys } from '../syntax/roles.ts';
 import { pairsIn } from '../syntax/text-fields.ts';
 import { BuildDateFilter } from './build-date.ts';
+import type { DecodedLine, LinePattern } from './decoded-line.ts';
 import { EnvelopeCache } from './envelope-cache.ts';
 import type { LineKind, LineKinds } from './line-kinds.ts';
+import { type Credit, LineMemo } from './memo/line-memo.ts';
 
-/** Valid until any decoder decodes another line. */
-export interface DecodedLine {
-  readonly head: LineHead;
-  readonly kind: LineKind;
-  readonly shapeHash: ShapeHash;
-  readonly level: LevelName | undefined;
-  /** The labels and envelopes around the line, outermost first. */
-  readonly envelopes: readonly Entry[];
-  /** The named groups of the caller's pattern. */
-  readonly groups: Entry | undefined;
-  /** The further lines of an entry that has several, or an empty string. */
-  readonly rest: string;
-  /** Whether a credential was masked. */
-  readonly isMasked: boolean;
-}
-
-/** Reusable buffer for the current block. A UTF-16 code unit takes at most three bytes. */
-const TEXT = Buffer.alloc(3 * LINE_LENGTH_MAX + 100);
+/** Reusable buffer for the current block. A UTF-16 code unit takes at most three bytes, and a pattern looks ahead. */
+const TEXT = Buffer.alloc(3 * LINE_LENGTH_MAX + 2 * SHAPE_LENGTH_MAX);
 const TEXT_VIEW = viewOf(TEXT);
 
 function viewOf({ buffer, byteOffset, length }: Buffer): DataView {
@@ -55,6 +42,7 @@ const CACHED_MAX = 10_000;
 const ENVELOPES_MAX = 4;
 const LINE_END = 10;
 const [LESS_THAN, GREATER_THAN] = [60, 62];
+const QUOTE = 34;
 const OPENING_BRACE = 123;
 const NO_LAYOUT: LineLayout = {};
 
@@ -66,6 +54,7 @@ export class LineDecoder implements DecodedLine {
   groups: Entry | undefined;
   rest = '';
   isMasked = false;
+  pattern: LinePattern | undefined;
   /**
    * Sorting needs less than the whole line, which then has no valid kind. `envelope` stops at one that has the time and
    * the writer. `time` also reads nothing else from the row of a table.
@@ -75,12 +64,16 @@ export class LineDecoder implements DecodedLine {
   readonly shapeHash = emptyShapeHash();
   private readonly envelopeCache = new EnvelopeCache();
   private readonly labels = new Map<string, Entry>();
-  private readonly buildDates = new BuildDateFilter();
+  private readonly buildDates: BuildDateFilter;
+  private readonly memo: LineMemo | undefined;
   private layout = NO_LAYOUT;
   /** The level of the innermost envelope that has one. */
   private outerLevel: LevelName | undefined;
 
-  constructor(kinds: LineKinds) {
+  /** Without `credit`, the decoder learns no patterns. */
+  constructor(kinds: LineKinds, buildDates = new BuildDateFilter(), credit?: Credit) {
+    this.memo = credit && new LineMemo(kinds, credit);
+    this.buildDates = buildDates;
     this.kinds = kinds;
   }
 
@@ -91,6 +84,7 @@ export class LineDecoder implements DecodedLine {
     const ascii = length === block.length ? block : undefined;
     const { head } = this;
     this.layout = layout;
+    const memo = this.needs === 'line' ? this.memo?.select(layout) : undefined;
     for (let start = 0; start < length; start++) {
       if (layout.container !== undefined && TEXT[start] === LINE_END) {
         visit(undefined);
@@ -99,7 +93,12 @@ export class LineDecoder implements DecodedLine {
       // An embedded line replaces the text of the head.
       head.text = TEXT;
       head.ascii = ascii;
-      start = this.decodeLine(start);
+      if (memo !== undefined && this.recall(start, memo)) start = head.end;
+      else {
+        const end = this.decodeLine(start);
+        if (memo !== undefined && head.text === TEXT && memo.wants(this)) this.teach(start, memo);
+        start = end;
+      }
       visit(this);
     }
   }
@@ -109,14 +108,40 @@ export class LineDecoder implements DecodedLine {
     return this;
   }
 
-  /** Returns the offset of the end of the line. */
-  private decodeLine(start: number): number {
-    const { head, layout } = this;
+  private recall(start: number, memo: LineMemo): boolean {
+    const { head } = this;
+    const pattern = memo.match(TEXT_VIEW, start, head);
+    if (pattern === undefined) return false;
+    const mayHaveCredential = pattern.kind.shape.mayHaveCredential || hasDoubtfulWord(head, memo.tree);
+    if (mayHaveCredential && maskCredentials(ownLineOf(head)) !== ownLineOf(head)) return false;
+    if (pattern.timeIn === 'head') this.buildDates.apply(head);
+    if (this.pattern === undefined) this.reset();
+    this.pattern = pattern;
+    this.kind = pattern.kind;
+    this.level = pattern.level;
+    return head.hasTimestamp === (pattern.timeIn !== undefined);
+  }
+
+  private teach(start: number, memo: LineMemo): void {
+    const { object } = this.kind.shape;
+    const [timeAt = -1, levelAt = -1] = [object?.time, object?.level].map((place) => place && this.offsetOf(place));
+    memo.learn(this, { start, timeAt, levelAt, hasFixedHead: this.layout.prefix !== undefined });
+  }
+
+  private reset(): void {
     if (this.envelopes.length > 0) this.envelopes.length = 0;
     this.groups = undefined;
+    this.pattern = undefined;
     this.rest = '';
     this.isMasked = false;
     this.outerLevel = undefined;
+    this.shapeHash.words = -1;
+  }
+
+  /** Returns the offset of the end of the line. */
+  private decodeLine(start: number): number {
+    const { head, layout } = this;
+    this.reset();
     readLineHead(start, head, layout.prefix);
     const priority = TEXT[start] === LESS_THAN ? priorityAt(start + 1) : undefined;
     if (head.labels !== '') this.addLabels(head.labels);
@@ -131,12 +156,12 @@ export class LineDecoder implements DecodedLine {
     if (isEnvelope || this.kind.shape.object?.isEnvelope === true) {
       if (!this.unwrap()) return end;
     } else if (layout.sourcePlace !== undefined) this.readSource(layout.sourcePlace);
-    if (this.kind.shape.mayHaveCredential || this.shapeHash.hasLongWord) this.mask();
+    if (this.kind.shape.mayHaveCredential || hasDoubtfulWord(head, this.shapeHash)) this.mask();
     if (layout.roles?.hasFields === true && this.kind.shape.object === undefined) this.addAssignedPairs(layout.roles);
     this.readObjectFields();
     if (priority !== undefined && this.kind.level?.isExplicit !== true && !(head.hasTimestamp && head.hasCollectorTime))
       this.level = priority;
-    if (pattern !== undefined) this.applyPattern(pattern, whole);
+    if (pattern !== undefined) this.applyRoles(pattern, whole);
     return end;
   }
 
@@ -276,7 +301,7 @@ export class LineDecoder implements DecodedLine {
   }
 
   /** The caller sees the whole line in a file of text, and the embedded line in an export. */
-  private applyPattern(pattern: RegExp, whole: string): void {
+  private applyRoles(pattern: RegExp, whole: string): void {
     const { head } = this;
     const isEmbedded = this.envelopes.length > 0 && head.labels === '';
     const { groups } = pattern.exec(isEmbedded ? ownLineOf(head) : maskCredentials(whole)) ?? {};
@@ -303,6 +328,18 @@ export class LineDecoder implements DecodedLine {
     }
     this.level = levelOfValue(level) ?? this.level;
   }
+}
+
+/** Most long words are ids. Testing them with their neighbors is several times faster than masking their line. */
+function hasDoubtfulWord(
+  { text, ascii }: LineHead,
+  { longFrom, longUntil }: Pick<ShapeHash, 'longFrom' | 'longUntil'>,
+): boolean {
+  if (longUntil === 0) return false;
+  let [from, until] = [longFrom, longUntil];
+  while (from > 0 && (text[from - 1] as number) > QUOTE) from--;
+  while ((text[until] as number) > QUOTE) until++;
+  return mayBeCredential(ascii?.slice(from, until) ?? text.toString('utf8', from, until));
 }
 
 /** Syslog begins a line with `<131>`: eight times the facility, plus the severity. */

@@ -11,7 +11,7 @@ import { type LineHead, messageOf, ownLineOf } from '../syntax/line-head.ts';
 import { describeFields, findRoles, numberOf, statusOf, unitMsOf } from '../syntax/roles.ts';
 import { isLogfmt, pairsIn } from '../syntax/text-fields.ts';
 import { type FieldWriter, statusOfGrpc, writerOfFields } from '../syntax/writers.ts';
-import type { DecodedLine } from './line-decoder.ts';
+import type { DecodedLine } from './decoded-line.ts';
 
 /** Stands for the key of a role that the caller's pattern gave. */
 export const FROM_PATTERN = '(pattern)';

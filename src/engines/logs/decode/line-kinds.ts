@@ -2,71 +2,112 @@
  * Finds the kind of a line, which holds everything that is computed once for many lines. Describing a new shape costs
  * as much as five lines, so shapes that differ only in a name share one kind, once the names have shown themselves.
  */
-import { mayHaveCredential } from '../../../kernel/credentials/mask.ts';
+
+import { maskCredentials, mayHaveCredential } from '../../../kernel/credentials/mask.ts';
 import { type LineLevel, levelIn, levelOfValue } from '../syntax/level.ts';
 import { borrowMessage, type LineHead, messageOf, ownLineOf } from '../syntax/line-head.ts';
 import { emptyShapeHash, keyOf, readShapeHash, type ShapeHash } from '../syntax/message-shape.ts';
 import { lineBytes } from '../syntax/timestamp.ts';
-import { VariableWords, type Variation, withVariables } from '../syntax/variable-words.ts';
+import { type LearnedWords, VariableWords, type Variation, withVariables } from '../syntax/variable-words.ts';
 import type { MessageShape, ShapeCache } from './shape-cache.ts';
 import { namesFailure, type Template, templateOf, VALUES_MIN } from './template.ts';
 
 /** The shared properties of lines with one shape and the same words before their timestamp. */
-export interface LineKind {
+export interface LineKind extends Description {
   readonly high: number;
   readonly low: number;
-  readonly shape: MessageShape;
-  readonly level: LineLevel | undefined;
   /** Set if the lines differ in words without a digit: a message of this kind, with a digit for each such word. */
   readonly example: string | undefined;
   /** Belongs to the reader, which stores the numbers of its templates here. */
   readonly templates: Map<number, number>;
-  /** Belongs to `request-facts.ts`. */
-  plan: unknown;
 }
 
-/** Leaves 9 bits of a hash, for 512 recent kinds. */
-const RECENT_SHIFT = 23;
-/** A typical server log has a few hundred kinds. The cache is cleared when it reaches this size. */
+/** No part depends on the line that came first, so the logs of a call share these in any order. */
+export interface Description {
+  readonly shape: MessageShape;
+  readonly level: LineLevel | undefined;
+  readonly memo: {
+    template: Template | undefined;
+    /** These belong to `request-facts.ts` and `origins.ts`. */
+    plan: unknown;
+    origins: unknown;
+  };
+}
+
+/** The part that depends on the earlier lines of a log. It is plain data, and has no text of a line. */
+export interface LearnedKinds {
+  readonly words: LearnedWords;
+  /** The templates of each kind, by its key. */
+  readonly templates: Map<number, Map<number, number>>;
+}
+
+export function noLearnedKinds(): LearnedKinds {
+  return { words: new Map(), templates: new Map() };
+}
+
+/** Leaves 10 bits of a hash, for 1,024 recent kinds. */
+const RECENT_SHIFT = 22;
+/** A typical server log has a few hundred kinds. The caches are cleared when they reach this size. */
 const CACHED_MAX = 10_000;
+/** These tell a line with a timestamp from one without, and the kind of an example from that of an equal line. */
+const [DATED, SHARED] = [0x2545f491, 0x68e31da4];
 
 export class LineKinds {
+  /** Counts how often the kinds were forgotten. */
+  generation = 0;
   private readonly shapes: ShapeCache;
+  private readonly descriptions: Map<number, Description>;
+  private readonly templates: LearnedKinds['templates'];
+  private readonly words: VariableWords | undefined;
   private readonly kinds = new Map<number, LineKind>();
   /** Direct-mapped cache of recent kinds, indexed by bits of the hash. */
   private readonly recent = new Array<LineKind | undefined>(2 ** (32 - RECENT_SHIFT));
-  private readonly words: VariableWords | undefined;
   /** By the hash of the words before the timestamp. */
   private readonly shared = new Map<Variation, Map<number, LineKind>>();
 
-  /** Without `learns`, the kind of a line does not depend on earlier lines. */
-  constructor(shapes: ShapeCache, learns = false) {
+  /** Without `learned`, the kind of a line does not depend on earlier lines. */
+  constructor(shapes: ShapeCache, learned?: LearnedKinds, descriptions = new Map<number, Description>()) {
     this.shapes = shapes;
+    this.descriptions = descriptions;
+    this.templates = learned?.templates ?? new Map();
     const isSignificant = (word: string): boolean => namesFailure(word) || this.changesShape(word);
     // The index sees enough names to mask those of the earlier lines too.
-    if (learns) this.words = new VariableWords({ valuesMin: () => VALUES_MIN.otherwise + 10, isSignificant });
+    const rules = { valuesMin: () => VALUES_MIN.otherwise + 10, isSignificant };
+    this.words = learned && new VariableWords(rules, learned.words);
   }
 
   find(head: LineHead, hash: ShapeHash): LineKind {
     const { high } = hash;
-    const before = head.hasTimestamp ? hashOfWordsBefore(head) : 0;
+    const before = head.hasTimestamp ? hashOfWordsBefore(head) ^ DATED : 0;
     const low = hash.low ^ before;
     // A map lookup is several times slower than this cache.
     const recent = this.recent[low >>> RECENT_SHIFT];
-    if (recent?.high === high && recent.low === low) return recent;
-    const kind = this.kinds.get(keyOf({ high, low })) ?? this.findShared(head, before) ?? this.add(head, hash, before);
-    if (kind.example === undefined) this.recent[low >>> RECENT_SHIFT] = kind;
-    return kind;
+    if (recent !== undefined && recent.high === high && recent.low === low) return recent;
+    const key = keyOf({ high, low });
+    const known = this.kinds.get(key);
+    if (known === undefined)
+      return (this.templates.has(key) ? undefined : this.findShared(head, before)) ?? this.add(head, hash, before);
+    this.recent[low >>> RECENT_SHIFT] = known;
+    return known;
+  }
+
+  /** Whether `find` gives this kind to the later lines too. */
+  keeps(kind: LineKind): boolean {
+    return this.templates.get(keyOf(kind)) === kind.templates;
   }
 
   private add(head: LineHead, hash: ShapeHash, before: number): LineKind {
+    const key = keyOf({ high: hash.high, low: hash.low ^ before });
+    const isNew = !this.templates.has(key);
     const kind = this.kindOf(head, hash, before, undefined);
-    if (this.kinds.size >= CACHED_MAX) this.kinds.clear();
-    this.kinds.set(keyOf(kind), kind);
-    if (!kind.shape.isHeading && !kind.shape.mayHaveClusterId && kind.shape.statePatterns.length === 0) {
-      const message = borrowMessage(head);
+    const { shape } = kind;
+    const message = borrowMessage(head);
+    // Even the hash of a credential must not be stored. The masked line has a kind of its own.
+    if (isNew && shape.mayHaveCredential && maskCredentials(ownLineOf(head)) !== ownLineOf(head)) return kind;
+    this.keep(kind);
+    this.kinds.set(key, kind);
+    if (isNew && !shape.isHeading && !shape.mayHaveClusterId && shape.statePatterns.length === 0)
       this.words?.learn(message, (variation) => keepsMessage(head, kind, withVariables(message, variation, '0')));
-    }
     return kind;
   }
 
@@ -80,16 +121,36 @@ export class LineKinds {
     const hash = emptyShapeHash();
     readShapeHash(new DataView(buffer, byteOffset, length), 0, hash);
     const kind = this.kindOf(head, hash, before, example);
-    const byWords = this.shared.get(variation) ?? new Map<number, LineKind>();
-    if (byWords.size >= CACHED_MAX) byWords.clear();
-    this.shared.set(variation, byWords.set(before, kind));
+    this.keep(kind);
+    this.shared.set(variation, (this.shared.get(variation) ?? new Map<number, LineKind>()).set(before, kind));
     return kind;
   }
 
+  private keep(kind: LineKind): void {
+    const { templates } = this;
+    if (templates.size >= CACHED_MAX && !templates.has(keyOf(kind))) {
+      for (const cache of [templates, this.kinds, this.shared]) cache.clear();
+      this.recent.fill(undefined);
+      this.generation++;
+    }
+    templates.set(keyOf(kind), kind.templates);
+  }
+
   private kindOf(head: LineHead, hash: ShapeHash, before: number, example: string | undefined): LineKind {
-    const shape = this.shapes.find(keyOf(hash), () => example ?? messageOf(head));
-    const level = before !== 0 && shape.object === undefined ? levelIn(ownLineOf(head)) : shape.level;
-    return { high: hash.high, low: hash.low ^ before, shape, level, example, templates: new Map(), plan: undefined };
+    const { descriptions } = this;
+    const [high, low] = [hash.high, hash.low ^ before ^ (example === undefined ? 0 : SHARED)];
+    const key = keyOf({ high, low });
+    let description = descriptions.get(key);
+    if (description === undefined) {
+      const shape = this.shapes.find(keyOf(hash), () => example ?? messageOf(head));
+      const hasWordsBefore = before !== 0 && before !== DATED;
+      const level = hasWordsBefore && shape.object === undefined ? levelIn(ownLineOf(head)) : shape.level;
+      description = { shape, level, memo: { template: undefined, plan: undefined, origins: undefined } };
+      if (descriptions.size >= CACHED_MAX) descriptions.clear();
+      descriptions.set(key, description);
+    }
+    const { shape, level, memo } = description;
+    return { high, low, shape, level, memo, example, templates: this.templates.get(key) ?? new Map() };
   }
 
   private changesShape(word: string): boolean {
@@ -103,7 +164,12 @@ export class LineKinds {
   }
 }
 
-export function templateOfLine(head: LineHead, { shape }: LineKind, example?: string): Template {
+export function templateOfKind(head: LineHead, kind: LineKind): Template {
+  kind.memo.template ??= templateOfLine(head, kind, kind.example);
+  return kind.memo.template;
+}
+
+function templateOfLine(head: LineHead, { shape }: LineKind, example?: string): Template {
   const prefix = head.text.toString('utf8', head.lineAt, head.messageAt);
   return templateOf(prefix, example ?? messageOf(head), shape.object !== undefined);
 }

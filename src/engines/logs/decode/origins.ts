@@ -2,10 +2,9 @@
 
 import { ROLES, type Role } from '../syntax/field-names.ts';
 import type { LineLayout } from '../syntax/layout.ts';
-import type { DecodedLine } from './line-decoder.ts';
+import type { DecodedLine, RequestFacts } from './decoded-line.ts';
 import { LineFields } from './line-fields.ts';
 import { recordOf } from './record.ts';
-import type { MessageShape } from './shape-cache.ts';
 
 /** The origins of a role that no field gave: the program's own text, and a collector's prefix. */
 const FROM_TEXT = '(text)';
@@ -13,16 +12,20 @@ const FROM_PREFIX = '(prefix)';
 
 type Origins = readonly (readonly [Role, string])[];
 
-const BY_SHAPE = new WeakMap<MessageShape, Origins>();
-
-/** The origins of a plain line depend only on its shape. */
-export function cachedOriginsOf(line: DecodedLine, layout: LineLayout): Origins {
-  const { head, kind, envelopes } = line;
-  const isPlain = head.hasTimestamp && head.writer === '' && envelopes.length === 0 && kind.level === kind.shape.level;
-  if (!isPlain || layout.roles !== undefined) return originsOf(line, layout);
-  const origins = BY_SHAPE.get(kind.shape) ?? originsOf(line, layout);
-  BY_SHAPE.set(kind.shape, origins);
-  return origins;
+/** The origins of a plain line depend only on its kind, and on the roles that it has. */
+export function cachedOriginsOf(line: DecodedLine, layout: LineLayout, facts: RequestFacts | undefined): Origins {
+  const { head, kind, envelopes, level } = line;
+  if (envelopes.length > 0 || layout.roles !== undefined) return originsOf(line, layout);
+  const { service, trace, traceHash, status, durationMs, bareDuration, route } = facts ?? {};
+  const ofHead = [head.hasTimestamp, head.hasCollectorTime, head.writer, head.program, level].map(Boolean);
+  const ofFacts = [service, trace ?? traceHash, status, durationMs, bareDuration, route].map(
+    (fact) => fact !== undefined,
+  );
+  const key = [...ofHead, ...ofFacts, layout.sourceField].join();
+  kind.memo.origins ??= new Map();
+  const known = kind.memo.origins as Map<string, Origins>;
+  if (!known.has(key)) known.set(key, originsOf(line, layout));
+  return known.get(key) as Origins;
 }
 
 function originsOf(line: DecodedLine, layout: LineLayout): Origins {

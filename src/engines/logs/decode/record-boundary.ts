@@ -3,7 +3,7 @@
 import { isException, severityOf } from '../syntax/level.ts';
 import { hasInnerTime } from '../syntax/line-head.ts';
 import { mentionsFailure } from '../syntax/vocabulary.ts';
-import type { DecodedLine } from './line-decoder.ts';
+import type { DecodedLine } from './decoded-line.ts';
 
 /** A program writes all lines of a record at once, but a collector may date each of them. */
 const RECORD_SPAN_MS = 1000;

@@ -7,7 +7,7 @@ import type { LineLayout } from '../syntax/layout.ts';
 import type { LevelName } from '../syntax/level.ts';
 import { durationMsOf, numberOf } from '../syntax/roles.ts';
 import { rolesInText } from '../syntax/text-fields.ts';
-import type { DecodedLine } from './line-decoder.ts';
+import type { DecodedLine } from './decoded-line.ts';
 import { LineFields } from './line-fields.ts';
 
 /** The time, the source, the template and the location of a record depend on the other lines, and are in the line index. */

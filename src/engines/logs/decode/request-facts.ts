@@ -1,6 +1,7 @@
 /**
  * Reads the status, the duration, the route and the trace of every line. Building a whole record would take five times
- * as long as the rest of the first pass, so the first line of each kind shows where the others have these values.
+ * as long as the rest of the first pass, so one line of each kind shows where the others have these values. A plan gives
+ * the facts of the whole record, whichever line it came from, because any log of a call may be the first to have its kind.
  */
 
 import type { Entry } from '../syntax/envelope.ts';
@@ -12,48 +13,58 @@ import { borrowMessage } from '../syntax/line-head.ts';
 import { SHAPE_LENGTH_MAX, shapeText } from '../syntax/message-shape.ts';
 import { durationMsOf, numberOf, statusOf, unitMsOf } from '../syntax/roles.ts';
 import { rolesInText, type TextRoles } from '../syntax/text-fields.ts';
-import type { DecodedLine } from './line-decoder.ts';
+import type { DecodedLine, RequestFacts } from './decoded-line.ts';
 import { LineFields } from './line-fields.ts';
 import { recordOf, routeOf, serviceOf } from './record.ts';
-import { type Facts, readerOfWords } from './word-places.ts';
+import { countFacts, FACT_VALUES, factsInWords, findWordPlaces, type WordPlaces } from './word-places.ts';
 
 const FACTS = ['trace', 'status', 'durationMs', 'bareDuration', 'route'] as const;
-export type RequestFacts = Facts;
 
 type Reader = (line: DecodedLine, layout: LineLayout) => RequestFacts | undefined;
 
 interface Plan {
-  read: Reader;
-  lines: number;
-  /** The number of lines after which the plan is made again. */
-  replanAt: number;
-  /** The most facts that a line has had. */
-  factsMax: number;
+  readonly read: Reader;
+  /** Undefined if the lines have no facts of their own, or if each needs its whole record. */
+  readonly places: Places | undefined;
+  words: WordPlaces | undefined;
+  /** The number of lines that `words` did not read, and the number at which the next line becomes its example. */
+  misses: number;
+  learnAt: number;
 }
 
-/** The text of a first line may lack a value that later ones have, as a trace id of zeros does. */
-const REPLAN = { first: 20, factor: 10, last: 2000 };
+/** Finding the words costs as much as reading `first` lines without them. An example may be unusual, so later ones follow. */
+const LEARN = { first: 64, factor: 2 };
 
 export function requestFactsOf(line: DecodedLine, layout: LineLayout): RequestFacts | undefined {
-  const { kind, groups } = line;
+  const { kind, groups, envelopes } = line;
   if (groups !== undefined || layout.roles?.hasFields === true) return recordOf(line, layout);
-  kind.plan ??= { read: planFor(line, layout, false), lines: 0, replanAt: REPLAN.first, factsMax: 0 };
-  const plan = kind.plan as Plan;
+  kind.memo.plan ??= { ...planFor(line, layout), words: undefined, misses: 0, learnAt: LEARN.first };
+  const plan = kind.memo.plan as Plan;
+  const { places, words } = plan;
+  if (places === undefined || envelopes.some(hasRequest)) return plan.read(line, layout);
+  const inWords = words && factsInWords(line, words);
+  if (inWords !== undefined) {
+    const needsService = inWords.service === undefined && envelopes.length > 0;
+    return needsService ? { ...inWords, service: serviceOf(outerText(envelopes, 'service')) } : inWords;
+  }
   const facts = plan.read(line, layout);
-  if (plan.replanAt > REPLAN.last) return facts;
-  const count = countFacts(facts);
-  plan.factsMax = Math.max(plan.factsMax, count);
-  // An unusual line, which lacks a value, is no example.
-  if (++plan.lines < plan.replanAt || count < plan.factsMax) return facts;
-  plan.read = planFor(line, layout, plan.replanAt > REPLAN.first);
-  plan.replanAt *= REPLAN.factor;
-  return plan.read(line, layout);
+  if (++plan.misses >= plan.learnAt && line.shapeHash.words >= 0 && countFacts(facts) >= countFacts(words?.example)) {
+    plan.learnAt = LEARN.factor * plan.misses;
+    plan.words = findWordPlaces(line, (message) => factsAt(places, message, [])) ?? words;
+  }
+  return facts;
 }
 
-function countFacts(facts: RequestFacts | undefined): number {
-  if (facts === undefined) return 0;
-  const { trace, traceHash, status, durationMs } = facts;
-  return Number((trace ?? traceHash) !== undefined) + Number(status !== undefined) + Number(durationMs !== undefined);
+/**
+ * Says how the other lines of this one's shape get their facts: they have `none`, the places show them, or `requestFactsOf`
+ * must read each. Returns undefined while that is open.
+ */
+export function factPlacesOf(line: DecodedLine): WordPlaces | 'none' | 'each' | undefined {
+  const plan = line.kind.memo.plan as Plan | undefined;
+  if (plan === undefined) return undefined;
+  if (plan.places === undefined) return plan.read === FROM_ENVELOPES ? 'none' : 'each';
+  if (plan.words !== undefined) return factsInWords(line, plan.words) && plan.words;
+  return plan.learnAt > LEARN.factor ** 2 * LEARN.first ? 'each' : undefined;
 }
 
 /** Where the lines of one kind have their values. */
@@ -62,12 +73,10 @@ interface Places {
   readonly trace: FieldPlace | undefined;
   readonly status: FieldPlace | undefined;
   readonly duration: FieldPlace | undefined;
-  readonly route: string | undefined;
-  readonly isRouteField: boolean;
-  /** A shape masks the digits that a route keeps, as in `/v1/`. */
-  readonly segments: readonly RegExp[];
-  /** Set if the sentence has a value that no field has. */
-  readonly inText: TextRoles | undefined;
+  readonly route: FieldPlace | undefined;
+  readonly method: string | undefined;
+  /** Set if the sentence may have a value that no field has. */
+  readonly inText: Pick<TextRoles, 'writer'> | undefined;
   readonly fields: Pick<LineFields, 'statusOf' | 'durationUnitMs'>;
 }
 
@@ -77,39 +86,30 @@ const HINT =
 
 const FROM_ENVELOPES: Reader = ({ envelopes }) => (envelopes.length === 0 ? undefined : outerFactsOf(envelopes));
 
-function planFor(line: DecodedLine, layout: LineLayout, isFrequent: boolean): Reader {
+const FROM_RECORDS = { read: recordOf, places: undefined };
+const NO_OWN_FACTS = { read: FROM_ENVELOPES, places: undefined };
+
+function planFor(line: DecodedLine, layout: LineLayout): Pick<Plan, 'read' | 'places'> {
   // A shape has only the beginning of a long line.
-  if (line.head.end - line.head.messageAt > SHAPE_LENGTH_MAX) return recordOf;
-  if (!HINT.test(line.kind.shape.text)) return FROM_ENVELOPES;
+  if (line.head.end - line.head.messageAt > SHAPE_LENGTH_MAX) return FROM_RECORDS;
+  if (!HINT.test(line.kind.shape.text)) return NO_OWN_FACTS;
   const { head, kind, shapeHash, level, rest, isMasked } = line;
   // The envelopes differ among the lines of a kind.
-  const own = { head, kind, shapeHash, level, rest, isMasked, envelopes: [], groups: undefined };
+  const own = { head, kind, shapeHash, level, rest, isMasked, envelopes: [], groups: undefined, pattern: undefined };
   const places = placesIn(own, layout);
-  if (places === undefined) return recordOf;
   const { service, trace, status, duration, route, inText } = places;
-  if ((service ?? trace ?? status ?? duration ?? route ?? inText) === undefined) return FROM_ENVELOPES;
-  const read: Reader = (each) => factsAt(places, borrowMessage(each.head), each.envelopes) ?? recordOf(each, layout);
+  if ((service ?? trace ?? status ?? duration ?? route ?? inText) === undefined) return NO_OWN_FACTS;
+  const read: Reader = (each) => factsAt(places, borrowMessage(each.head), each.envelopes);
   const [first, example] = [read(own, layout), recordOf(own, layout)];
-  if (!FACTS.every((fact) => first?.[fact] === example[fact])) return recordOf;
-  // A field that this line leaves empty has a place, but shows no word.
-  const isComplete = (!trace || example.trace) && (!status || example.status) && (!duration || example.durationMs);
-  const inWords = isFrequent && isComplete ? readerOfWords(own, (message) => factsAt(places, message, [])) : undefined;
-  if (inWords === undefined) return read;
-  return (each) => {
-    const facts = each.envelopes.some(hasRequest) ? undefined : inWords(each);
-    if (facts === undefined) return read(each, layout);
-    const needsService = facts.service === undefined && each.envelopes.length > 0;
-    return needsService ? { ...facts, service: serviceOf(outerText(each.envelopes, 'service')) } : facts;
-  };
+  return FACTS.every((fact) => first?.[fact] === example[fact]) ? { read, places } : FROM_RECORDS;
 }
 
-/** Returns undefined if the lines of this kind differ in their route. */
-function placesIn(line: DecodedLine, layout: LineLayout): Places | undefined {
+function placesIn(line: DecodedLine, layout: LineLayout): Places {
   const { kind } = line;
   const fields = new LineFields(line, layout);
   const message = borrowMessage(line.head);
   const placeOfRole = (role: FieldRole): FieldPlace | undefined => {
-    const key = fields.keyOf(role) ?? (role === 'service' ? undefined : fields.numberNamed(role));
+    const key = fields.keyOf(role) ?? (role === 'service' || role === 'route' ? undefined : fields.numberNamed(role));
     if (key === undefined) return undefined;
     return kind.shape.object === undefined
       ? { label: `${key}=`, skipped: 0 }
@@ -119,37 +119,36 @@ function placesIn(line: DecodedLine, layout: LineLayout): Places | undefined {
   const inText = rolesInText(fields.message);
   // A shape masks the digits of a name, and a kind may mask all of it.
   const isMasked = (value = ''): boolean => kind.example !== undefined && !kind.shape.text.includes(shapeText(value));
-  const [service, path] = [fields.text('service'), fields.text('route') ?? inText.route];
-  if (isMasked(path)) return undefined;
-  const route = routeOf(fields.text('method') ?? inText.method, path);
-  const hasDuration = (inText.durationMs ?? inText.bareDuration) !== undefined;
+  const service = fields.text('service');
   const hasRoute = inText.route !== undefined && fields.text('route') === undefined;
-  const needsText = inText.writer || hasRoute || (inText.trace && !trace) || (inText.status && !status) || hasDuration;
+  const addsFact = (roles: TextRoles): boolean =>
+    Boolean(roles.writer || (roles.trace && !trace) || (roles.status && !status)) ||
+    (roles.durationMs ?? roles.bareDuration) !== undefined;
+  // This line may lack a value that others have, as with a trace id of zeros.
+  const shape = shapeText(fields.message);
+  const others =
+    shape === fields.message
+      ? []
+      : [fields.message.replaceAll('0', '1'), ...FACT_VALUES.map((value) => shape.replaceAll('<*>', value))];
+  const needsText = hasRoute || addsFact(inText) || others.some((other) => addsFact(rolesInText(other)));
   return {
     service: /\d/.test(service ?? '') || isMasked(service) ? placeOfRole('service') : service,
     trace,
     status,
     duration,
-    route,
-    isRouteField: fields.text('route') !== undefined,
-    segments: segmentsOf(route, message),
-    inText: needsText ? inText : undefined,
+    route: placeOfRole('route'),
+    method: fields.text('method'),
+    inText: needsText ? { writer: inText.writer } : undefined,
     fields: { statusOf: fields.statusOf, durationUnitMs: fields.durationUnitMs },
   };
 }
 
-function segmentsOf(route: string | undefined, message: string): readonly RegExp[] {
-  const kept = (route?.match(/\/\w*\d\w*/g) ?? []).map((segment) => new RegExp(`${segment}\\b`));
-  // Another line may have a version where this one has an id.
-  return route?.includes('<*>') === true && !/\/v\d/.test(message) ? [/^(?!.*\/v\d)/] : kept;
-}
-
 /** The line's own fields come first, then those of its envelopes, and then its text. */
-function factsAt(places: Places, text: string, envelopes: readonly Entry[]): RequestFacts | undefined {
-  const { service, trace, status, duration, fields } = places;
-  for (const segment of places.segments) if (!segment.test(text)) return undefined;
-  const inText = places.inText && rolesInText(text, places.inText.writer ?? null);
+function factsAt(places: Places, text: string, envelopes: readonly Entry[]): RequestFacts {
+  const { service, trace, status, duration, route, fields } = places;
+  const inText = places.inText && rolesInText(text, places.inText.writer);
   const outer = envelopes.length === 0 ? NO_FACTS : outerFactsOf(envelopes);
+  const method = places.method ?? inText?.method;
   const length = duration && valueAt(text, duration);
   const bareDuration = fields.durationUnitMs === undefined ? numberOf(length) : undefined;
   return {
@@ -158,7 +157,10 @@ function factsAt(places: Places, text: string, envelopes: readonly Entry[]): Req
     status: (status && fields.statusOf(valueAt(text, status))) ?? outer.status ?? inText?.status,
     durationMs: (duration && durationMsOf(length, fields.durationUnitMs)) ?? outer.durationMs ?? inText?.durationMs,
     bareDuration: bareDuration ?? outer.bareDuration ?? inText?.bareDuration,
-    route: places.isRouteField ? places.route : (outer.route ?? places.route),
+    route:
+      (route && routeOf(method, valueAt(text, route)?.replaceAll('\\/', '/'))) ??
+      outer.route ??
+      routeOf(method, inText?.route),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Detects that the lines of a log are not in time order, as in most exports, and computes their order. */
+
 import { type LineHead, ownLineOf } from '../syntax/line-head.ts';
-import type { DecodedLine } from './line-decoder.ts';
+import type { DecodedLine } from './decoded-line.ts';
 
 /** A collector's clock orders the lines of a stack trace too, and is not set back with the program's. */
 function orderTimeOf({ hasCollectorTime, collectorTime, hasTimestamp, timestamp }: LineHead): number {
@@ -12,14 +13,15 @@ const JUMP_MIN_MS = 1000;
 /** A few jumps are steps of the clock, or the borders of concatenated logs, and are evidence that sorting would destroy. */
 const JUMPS_MIN = 8;
 const JUMP_SHARE_MIN = 0.3;
-/** The order of a log is judged before its end after this many steps. */
-const STEPS_MIN = 200;
+/** The order of a log is judged before its end at the multiples of this number of steps. */
+const JUDGED_STEPS = 512;
 
 /** Counts the steps of time between consecutive lines of each writer. */
 export class OrderCheck {
   private forward = 0;
   private backward = 0;
   private jumps = 0;
+  private wasUnordered = false;
 
   /** Returns the time of the line, which is the `lastMs` of its writer's next line. */
   add(head: LineHead, lastMs: number): number {
@@ -28,15 +30,16 @@ export class OrderCheck {
     else if (ms < lastMs) {
       this.backward++;
       if (lastMs - ms >= JUMP_MIN_MS) this.jumps++;
-    }
-    return Number.isNaN(ms) ? lastMs : ms;
+    } else return Number.isNaN(ms) ? lastMs : ms;
+    if ((this.forward + this.backward) % JUDGED_STEPS === 0) this.wasUnordered ||= this.isUnordered(false, true);
+    return ms;
   }
 
   /** The records of an export have no order of their own, so one jump is enough there. */
   isUnordered(isExport: boolean, isComplete: boolean): boolean {
     const { forward, backward, jumps } = this;
-    if (isExport && jumps > 0) return true;
-    if (!isComplete && forward + backward < STEPS_MIN) return false;
+    if (this.wasUnordered || (isExport && jumps > 0)) return true;
+    if (!isComplete) return false;
     return backward > forward || (jumps >= JUMPS_MIN && jumps >= JUMP_SHARE_MIN * (forward + backward));
   }
 }

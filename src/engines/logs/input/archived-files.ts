@@ -14,7 +14,7 @@ const ARCHIVE_NAME = /\.(?:tar|tgz|tar\.gz|zip)$/i;
 const PATH_IN_ARCHIVE = /^(.*?\.(?:tar|tgz|tar\.gz|zip))[\\/](.*)$/is;
 
 export async function withArchives(paths: readonly string[], context: LogContext): Promise<LogContext> {
-  const { files, budget, cache } = context;
+  const { files, budget } = context;
   const listings = new Map<string, readonly string[]>();
   const members = new Map<string, () => TextFile>();
   let usedBytes = 0;
@@ -22,7 +22,7 @@ export async function withArchives(paths: readonly string[], context: LogContext
   const expand = async (path: string): Promise<readonly string[]> => {
     let archive: Archive | undefined;
     try {
-      archive = await files.unpack?.(path, { budget, cache, usedBytes });
+      archive = await files.unpack?.(path, { budget, usedBytes });
     } catch (error) {
       if (!(error instanceof FailureError)) throw error;
       // A refused archive is reported like any other unreadable file. A path that cannot be opened fails when it is read.

@@ -10,7 +10,7 @@ import type { AssignedRoles } from '../syntax/roles.ts';
 import { emptyTimestamp } from '../syntax/timestamp.ts';
 import type { LogInput } from './log-call.ts';
 
-export function assignedRolesOf({ roles }: LogInput): AssignedRoles | undefined {
+export function assignedRolesOf({ roles }: Pick<LogInput, 'roles'>): AssignedRoles | undefined {
   if (roles === undefined || Object.keys(roles).length === 0) return undefined;
   const [, duration = roles.duration, unit = ''] = /^(.*):([num]?s)$/.exec(roles.duration ?? '') ?? [];
   const [, time = roles.time, dateOrder] = /^(.*?):?(?<=^|:)(mdy|dmy|ymd)$/.exec(roles.time ?? '') ?? [];

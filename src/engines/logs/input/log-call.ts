@@ -1,6 +1,7 @@
 /** What a call asks to read, and the services that read it. */
+
 import type { Budget, Progress } from '../../../kernel/budget.ts';
-import type { CallCache, TextFiles, TimeoutRunner } from '../../../kernel/call-services.ts';
+import type { CallCache, TextFiles, Threads, TimeoutRunner } from '../../../kernel/call-services.ts';
 import type { LogFormat } from '../model/log-format.ts';
 import type { Role } from '../syntax/field-names.ts';
 
@@ -18,6 +19,7 @@ export interface LogContext {
   readonly files: TextFiles;
   readonly products: LogProducts;
   readonly cache?: CallCache | undefined;
+  readonly threads?: Threads | undefined;
   readonly runWithTimeout?: TimeoutRunner | undefined;
 }
 

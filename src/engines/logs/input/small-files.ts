@@ -14,8 +14,8 @@ export function withSmallFilesKept(files: TextFiles): TextFiles {
     if (file.bytes > SMALL_BYTES || length > TOTAL_LENGTH_MAX) return undefined;
     const text = wholeTextOf(file);
     length += text?.length ?? 0;
-    const { bytes, version } = file;
-    return text === undefined ? undefined : { bytes, bytesRead: bytes, chunks: [text], ...(version && { version }) };
+    const { bytes, identity, version } = file;
+    return text === undefined ? undefined : { bytes, bytesRead: bytes, chunks: [text], identity, version };
   };
   return {
     list: (path) => files.list(path),

@@ -66,9 +66,15 @@ export function* joinSplitLines(
 }
 
 function mayHavePart(block: string, kind: SplitLines): boolean {
-  if (kind === 'cri') return block.includes(' P ');
+  if (kind === 'cri') return hasPartTag(block);
   for (let from = 0, end = block.indexOf('\n'); end >= 0; from = end + 1, end = block.indexOf('\n', from))
     if (end - from > DOCKER_PART_LENGTH) return true;
+  return false;
+}
+
+/** A search for the whole tag would stop at every space. */
+function hasPartTag(block: string): boolean {
+  for (let at = block.indexOf('P '); at >= 0; at = block.indexOf('P ', at + 2)) if (block[at - 1] === ' ') return true;
   return false;
 }
 

@@ -84,8 +84,7 @@ export function findWindows(
   peers: Share = { count: 0, of: 0 },
 ): readonly Window[] {
   const peerWeight = Math.min(1, PEER_TRIALS_MAX / (peers.of || 1));
-  const starts = Uint32Array.from(hits, (ms) => countWhile(trials, (each) => each < ms));
-  const ends = Uint32Array.from(hits, (ms) => countWhile(trials, (each) => each <= ms));
+  const { starts, ends } = ranksOf(hits, trials);
   const windows: Window[] = [];
   const rest = { count: hits.length, of: trials.length };
   const windowOf = ([from, until]: Window['hits']): Window => {
@@ -135,6 +134,22 @@ export function findWindows(
   }
   // The baseline of each period leaves out the other periods.
   return joined.map((window) => ({ ...window, baseline: { ...rest } })).sort((a, b) => b.score - a.score);
+}
+
+/** Returns the number of trials before each hit, and up to it. Each search gallops from the previous result. */
+function ranksOf(hits: ArrayLike<number>, trials: ArrayLike<number>): { starts: Uint32Array; ends: Uint32Array } {
+  const [starts, ends] = [new Uint32Array(hits.length), new Uint32Array(hits.length)];
+  for (let hit = 0, start = 0, end = 0; hit < hits.length; hit++) {
+    const ms = hits[hit] as number;
+    for (let step = 1, isGrowing = true; step > 0; step = isGrowing ? 2 * step : step >> 1) {
+      if (start + step <= trials.length && (trials[start + step - 1] as number) < ms) start += step;
+      else isGrowing = false;
+    }
+    for (end = Math.max(start, end); end < trials.length && (trials[end] as number) <= ms;) end++;
+    starts[hit] = start;
+    ends[hit] = end;
+  }
+  return { starts, ends };
 }
 
 const RECOVERY_BY_CHANCE_MAX = 0.001;

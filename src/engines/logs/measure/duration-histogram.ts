@@ -6,11 +6,17 @@ const BINS_PER_OCTAVE = 4;
 const BINS = 48 * BINS_PER_OCTAVE;
 
 export class DurationHistogram {
+  /** The duration above which a request is slow, after `finish`. NaN if none was added. */
+  limitMs = Number.NaN;
   private readonly counts = new Uint32Array(BINS);
 
   add(durationMs: number): void {
-    const bin = Math.min(BINS - 1, Math.floor(BINS_PER_OCTAVE * Math.log2(1 + durationMs)));
+    const bin = binOf(1 + durationMs);
     this.counts[bin] = (this.counts[bin] as number) + 1;
+  }
+
+  finish(): void {
+    if (this.counts.some(Boolean)) this.limitMs = this.slowLimitMs();
   }
 
   slowLimitMs(): number {
@@ -27,4 +33,19 @@ export class DurationHistogram {
     });
     return 2 ** ((bin + 1) / BINS_PER_OCTAVE) - 1;
   }
+}
+
+const [QUARTER, HALF, THREE_QUARTERS] = [0.25, 0.5, 0.75].map((share) => 2 ** share) as [number, number, number];
+
+/** Takes the logarithm of a value from 1 on. `Math.log2` would cost as much as all else that a request needs. */
+function binOf(value: number): number {
+  if (value >= 2 ** 30) return Math.min(BINS - 1, Math.floor(BINS_PER_OCTAVE * Math.log2(value)));
+  const octave = 31 - Math.clz32(value);
+  const start = 1 << octave;
+  return (
+    BINS_PER_OCTAVE * octave +
+    +(value >= QUARTER * start) +
+    +(value >= HALF * start) +
+    +(value >= THREE_QUARTERS * start)
+  );
 }

@@ -18,7 +18,7 @@ import { spanOfLogs } from '../table/timeline/incident.ts';
 import { findVariants } from './error-variants.ts';
 import { WeightedCount } from './estimates.ts';
 import type { WholeRecord } from './records.ts';
-import { scanRecords } from './records.ts';
+import { countHeads, scanRecords } from './records.ts';
 import { reachesEnd } from './requests.ts';
 import type { SortedLines } from './sorted-lines.ts';
 import { courseOf, sampleOf, sortLines } from './sorted-lines.ts';
@@ -79,30 +79,28 @@ const COUNTED = ['records', 'errors', 'warnings'] as const;
 const STATE_CHANGES_MAX = 200_000;
 
 export function countRecords(table: RecordTable): RecordTotals {
-  const totals = { records: 0, errors: 0, warnings: 0, routed: 0 };
   const weighted = { records: new WeightedCount(), errors: new WeightedCount(), warnings: new WeightedCount() };
+  const addWeight = (position: number): void => weighted.records.add(table.weightAt(position));
+  const { members, ...counts } = countHeads(table, table.weightMax === 1 ? undefined : addWeight);
+  const totals = { ...counts, errors: 0, warnings: 0 };
   const count = (name: keyof typeof weighted, position: number): void => {
     if (table.weightMax === 1) totals[name]++;
     else weighted[name].add(table.weightAt(position));
   };
   const stateChanges: LoggedChange[] = [];
-  const members = table.services.map(() => new Set<number>());
   const identify = createIdentifier(table);
   const joined = new Map<Identity, Identity>();
   let isCounted = false;
   const groups = sortLines<Identity>(
     table,
     (visit) => {
-      scanRecords(table, (record) => {
+      scanRecords(table, isNotable, (record) => {
         const { template, position, timeMs, node, service } = record;
         const identity = identify(record);
         if (identity !== undefined) visit(identity, position, timeMs, node);
         if (isCounted) return;
         const severity = severityOf(template.levelName);
-        count('records', position);
-        if (record.hasRoute) totals.routed++;
         if (severity > 0) count(severity === 1 ? 'warnings' : 'errors', position);
-        members[service]?.add(node);
         const { change } = template;
         if (change !== undefined && stateChanges.length < STATE_CHANGES_MAX)
           stateChanges.push({
@@ -140,6 +138,10 @@ export function countRecords(table: RecordTable): RecordTotals {
   };
 }
 
+function isNotable(template: LineTemplate): boolean {
+  return severityOf(template.levelName) > 0 || template.change !== undefined || levelOf(template) !== undefined;
+}
+
 /** Counts the records of each error before the selected period. `joined` has the first variant of each. */
 function countEarlier(
   table: RecordTable,
@@ -154,7 +156,7 @@ function countEarlier(
     if (identity !== undefined) counts.set(identity, (counts.get(identity) ?? 0) + 1);
   };
   if (period !== undefined && period.isDaily !== true)
-    scanRecords(table, count, { fromMs: Number.NEGATIVE_INFINITY, untilMs: period.fromMs - EDGE_MS });
+    scanRecords(table, isNotable, count, { fromMs: Number.NEGATIVE_INFINITY, untilMs: period.fromMs - EDGE_MS });
   return counts;
 }
 

@@ -30,16 +30,19 @@ export function findFirstErrors(table: RecordTable): FirstErrors {
   let kept = 0;
   let isSampled = false;
   if (table.hasTraces)
-    table.scan(({ trace, message, template, timeMs, position, service, status, durationMs, isContinuation }) => {
-      const isError = message !== undefined && message.level >= 2 && template.hasWords;
-      const isFailed = status >= 500 && durationMs >= 0;
-      if (trace === 0 || isContinuation || !(isError || isFailed) || ++kept > FAILURES_MAX) return;
-      const own = traces.get(trace) ?? { errors: [], requests: [] };
-      traces.set(trace, own);
-      isSampled ||= isError && table.weightAt(position) > 1;
-      if (isError) own.errors.push({ timeMs, position, service, message });
-      if (isFailed) own.requests.push({ service, durationMs });
-    });
+    table.scan(
+      ({ trace, message, template, timeMs, position, service, status, durationMs, isContinuation }) => {
+        const isError = message !== undefined && message.level >= 2 && template.hasWords;
+        const isFailed = status >= 500 && durationMs >= 0;
+        if (trace === 0 || isContinuation || !(isError || isFailed) || ++kept > FAILURES_MAX) return;
+        const own = traces.get(trace) ?? { errors: [], requests: [] };
+        traces.set(trace, own);
+        isSampled ||= isError && table.weightAt(position) > 1;
+        if (isError) own.errors.push({ timeMs, position, service, message });
+        if (isFailed) own.requests.push({ service, durationMs });
+      },
+      { templates: (each) => (each.message?.level ?? 0) >= 2 || each.failure >= 500 || each.isOverflow },
+    );
   const byTrace = new Map<number, TraceError>();
   const shares = new Map<Message, Share>();
   // A sample of the errors may lack the first one of a trace.

@@ -6,110 +6,11 @@ import { isInPeriod } from '../model/period.ts';
 import { DETECTION_MS, EDGE_MS, ONE_INCIDENT_MS } from '../model/thresholds.ts';
 import type { Span } from '../model/time-index.ts';
 import type { RecordTable, RecordView } from '../table/record-table.ts';
-import { UNDATED } from '../table/scan-rows.ts';
 import type { Change, FirstError, Separator } from './change.ts';
-import { compare, endsInRecovery, findWindows, quantile, type Share, type Window } from './compare.ts';
-import { DurationHistogram, SLOW } from './duration-histogram.ts';
-import { estimateShare, type WeightedRequest } from './estimates.ts';
+import { compare, endsInRecovery, findWindows, quantile, type Window } from './compare.ts';
 import type { FirstErrors, TraceError } from './first-errors.ts';
+import { isRequest, type Requests, type RequestTrend, type ServiceRequests, TRENDS } from './request-times.ts';
 import { versionAt } from './sources.ts';
-
-const TRENDS = ['failed', 'rejected', 'slow'] as const;
-export type RequestTrend = (typeof TRENDS)[number];
-
-export interface ServiceRequests {
-  readonly service: number;
-  /** The sorted times of all requests, and of those that count for each trend. */
-  readonly times: Float64Array;
-  readonly hits: Readonly<Record<RequestTrend, Float64Array>>;
-  /** Scales the requests at the selected times. Present if the service's log is a sample. */
-  readonly estimate?: ((trend: RequestTrend, isSelected: (ms: number) => boolean) => Share) | undefined;
-}
-
-export interface Requests {
-  readonly services: readonly ServiceRequests[];
-  readonly trendOf: (record: RecordView) => RequestTrend | undefined;
-  /** The duration of a request as a multiple of the usual one on its route, within a fifth. */
-  readonly slowdownOf: (record: RecordView) => number;
-}
-
-export function isRequest({ status, timeMs, isContinuation }: RecordView): boolean {
-  return status > 0 && timeMs !== UNDATED && !isContinuation;
-}
-
-/** A number without a unit may be seconds, so it is scaled like them. No margin fits every unit, so its limit is a multiple of the usual one. */
-const BARE = { scale: 1000, ratio: 2.5 };
-
-function lengthOf({ durationMs, bareDuration }: RecordView): number {
-  return bareDuration > 0 ? BARE.scale * bareDuration : durationMs;
-}
-
-export function collectRequests(table: RecordTable): Requests {
-  const counts = table.services.map(() => 0);
-  const histograms = table.services.map(() => new Map<string, DurationHistogram>());
-  if (table.hasRequests)
-    table.scan((record) => {
-      if (!isRequest(record)) return;
-      const { service, route } = record;
-      const durationMs = lengthOf(record);
-      counts[service] = (counts[service] as number) + 1;
-      // A refusal is quick, and many of them would make the successes look slow.
-      if (durationMs < 0 || record.status >= 400) return;
-      const byRoute = histograms[service] as Map<string, DurationHistogram>;
-      if (!byRoute.has(route)) byRoute.set(route, new DurationHistogram());
-      byRoute.get(route)?.add(durationMs);
-    });
-  const limits = histograms.map(
-    (byRoute) => new Map([...byRoute].map(([route, histogram]) => [route, histogram.slowLimitMs()])),
-  );
-  const trendOf: Requests['trendOf'] = (record) => {
-    const { status, service, route, bareDuration } = record;
-    const durationMs = bareDuration > 0 ? lengthOf(record) / BARE.ratio : record.durationMs;
-    if (status >= 500) return 'failed';
-    if (status >= 400) return 'rejected';
-    return durationMs > SLOW.marginMs && durationMs > (limits[service]?.get(route) as number) ? 'slow' : undefined;
-  };
-  const all = counts.map((count) => ({
-    times: new Float64Array(count),
-    filled: 0,
-    weighted: [] as WeightedRequest[],
-    hits: { failed: [], rejected: [], slow: [] } as Record<RequestTrend, number[]>,
-  }));
-  if (table.hasRequests)
-    table.scan((record) => {
-      if (!isRequest(record)) return;
-      const own = all[record.service] as (typeof all)[number];
-      own.times[own.filled++] = record.timeMs;
-      const trend = trendOf(record);
-      if (trend !== undefined) own.hits[trend].push(record.timeMs);
-      if (table.weightMax > 1)
-        own.weighted.push({ timeMs: record.timeMs, weight: table.weightAt(record.position), trend });
-    });
-  const sorted = (times: readonly number[]): Float64Array => Float64Array.from(times).sort();
-  const services = all.flatMap(({ times, weighted, hits: { failed, rejected, slow } }, service): ServiceRequests[] =>
-    times.length === 0
-      ? []
-      : [
-          {
-            service,
-            times: times.sort(),
-            hits: { failed: sorted(failed), rejected: sorted(rejected), slow: sorted(slow) },
-            estimate:
-              weighted.length === 0
-                ? undefined
-                : (trend, isSelected) =>
-                    estimateShare(
-                      weighted.filter(({ timeMs }) => isSelected(timeMs)),
-                      trend,
-                      table.weightMax,
-                    ),
-          },
-        ],
-  );
-  const slowdownOf = (record: RecordView): number =>
-    (SLOW.ratio * lengthOf(record)) / ((limits[record.service]?.get(record.route) as number) - SLOW.marginMs);
-  return { services, trendOf, slowdownOf };
-}
 
 /** Each change takes a scan of its period. */
 const CHANGES_MAX = 24;
@@ -234,7 +135,7 @@ function requestsAround(
       )
         records.push({ ...record });
     },
-    { fromMs: fromMs - marginMs, untilMs: untilMs + marginMs },
+    { period: { fromMs: fromMs - marginMs, untilMs: untilMs + marginMs } },
   );
   return records;
 }
@@ -256,13 +157,16 @@ function describe(
     number,
   ];
   const seen = [0, 0] as [number, number];
-  table.scan((record) => {
-    if (record.service !== service || !isRequest(record)) return;
-    const side = trendOf(record) === trend ? 0 : 1;
-    if (seen[side]++ % strides[side] === 0) (side === 0 ? counted : others).push({ ...record });
-    if (side === 0 && record.timeMs < ends.first.timeMs) ends.first = { ...record };
-    if (side === 0 && record.timeMs >= ends.last.timeMs) ends.last = { ...record };
-  }, window);
+  table.scan(
+    (record) => {
+      if (record.service !== service || !isRequest(record)) return;
+      const side = trendOf(record) === trend ? 0 : 1;
+      if (seen[side]++ % strides[side] === 0) (side === 0 ? counted : others).push({ ...record });
+      if (side === 0 && record.timeMs < ends.first.timeMs) ends.first = { ...record };
+      if (side === 0 && record.timeMs >= ends.last.timeMs) ends.last = { ...record };
+    },
+    { period: window },
+  );
   const medianOf = (records: readonly RecordView[]): number | undefined =>
     quantile(
       records.map(({ durationMs }) => durationMs).filter((ms) => ms >= 0),

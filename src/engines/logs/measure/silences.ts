@@ -2,7 +2,6 @@
 
 import { DETECTION_MS, ONE_INCIDENT_MS } from '../model/thresholds.ts';
 import type { RecordTable } from '../table/record-table.ts';
-import { UNDATED } from '../table/scan-rows.ts';
 import type { Change } from './change.ts';
 import { compare } from './compare.ts';
 
@@ -12,18 +11,7 @@ const STARTUP_MS = 2 * ONE_INCIDENT_MS;
 
 export function findSilences(table: RecordTable): readonly Change[] {
   const { writers } = table.incident;
-  const sources = writers.map(() => ({ seconds: 0, lastMs: 0, last: -1, gapMs: 0, nextGapMs: 0, before: 0, after: 0 }));
-  table.scan(({ node, timeMs, position, isContinuation }) => {
-    const source = sources[node] as (typeof sources)[number];
-    if (timeMs === UNDATED || isContinuation || timeMs < source.lastMs) return;
-    const gapMs = source.last < 0 ? 0 : timeMs - source.lastMs;
-    source.nextGapMs = Math.max(source.nextGapMs, Math.min(gapMs, source.gapMs));
-    if (gapMs > source.gapMs) Object.assign(source, { gapMs, before: source.last, after: position });
-    if (Math.floor(timeMs / 1000) !== Math.floor(source.lastMs / 1000)) source.seconds++;
-    source.lastMs = timeMs;
-    source.last = position;
-  });
-  return sources.flatMap(({ seconds, gapMs, nextGapMs, before, after }, node): Change[] => {
+  return table.activities.flatMap(({ seconds, gapMs, nextGapMs, before, after }, node): Change[] => {
     const { writer, firstMs = 0, lastMs = 0 } = writers[node] ?? {};
     // The cluster diagnosis knows more about the pauses of known products.
     if (writer?.systems.size !== 0 || gapMs <= Math.max(DETECTION_MS, LEAD_MIN * nextGapMs)) return [];

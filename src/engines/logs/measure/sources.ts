@@ -1,7 +1,6 @@
 /** Finds the sources whose log begins late or ends early, and those that start a new version. */
 import { DETECTION_MS, ONE_INCIDENT_MS } from '../model/thresholds.ts';
 import type { RecordTable } from '../table/record-table.ts';
-import { UNDATED } from '../table/scan-rows.ts';
 import { type Incident, spanOfLogs } from '../table/timeline/incident.ts';
 import type { Change } from './change.ts';
 import { compare, quantile } from './compare.ts';
@@ -10,16 +9,6 @@ import { compare, quantile } from './compare.ts';
 export function versionAt({ writers }: Incident, node: number, timeMs: number): string | undefined {
   const { writer, firstMs = 0 } = writers[node] ?? {};
   return writer?.versions.findLast(({ afterMs }) => firstMs + afterMs <= timeMs)?.version;
-}
-
-interface Activity {
-  readonly node: number;
-  /** The number of seconds with a record. */
-  seconds: number;
-  lastMs: number;
-  first: number;
-  beginsWithError?: boolean;
-  last: number;
 }
 
 const LIFETIME_SHARE_MIN = 0.1;
@@ -39,16 +28,7 @@ export function findSourceChanges(table: RecordTable): readonly Change[] {
       writers.flatMap(({ lastMs }) => lastMs ?? []),
       0.75,
     ) ?? 0;
-  const activities = writers.map((_, node): Activity => ({ node, seconds: 0, lastMs: 0, first: -1, last: -1 }));
-  table.scan(({ node, timeMs, position, isContinuation, level }) => {
-    const activity = activities[node] as Activity;
-    if (timeMs === UNDATED || isContinuation) return;
-    activity.beginsWithError ??= level >= 2;
-    if (Math.floor(timeMs / 1000) !== Math.floor(activity.lastMs / 1000)) activity.seconds++;
-    if (activity.first < 0) activity.first = position;
-    activity.last = position;
-    activity.lastMs = timeMs;
-  });
+  const activities = table.activities.map((activity, node) => ({ ...activity, node }));
   const unknown = activities.filter(({ node, first }) => first >= 0 && writers[node]?.writer.systems.size === 0);
   return [...Map.groupBy(unknown, ({ node }) => table.serviceNameOf(node))].flatMap(([service, own]) => {
     const span = spanOfLogs(own.flatMap(({ node }) => writers[node] ?? []));
@@ -90,14 +70,15 @@ export function findSourceChanges(table: RecordTable): readonly Change[] {
 
 function newVersionsOf(
   node: number,
-  peers: readonly Activity[],
+  peers: readonly { readonly node: number }[],
   table: RecordTable,
 ): Pick<Change, 'version' | 'line' | 'fromMs' | 'untilMs'>[] {
   const { incident } = table;
   const { writer, firstMs = 0, sources = [] } = incident.writers[node] ?? {};
   return (writer?.versions ?? []).flatMap(({ version, afterMs, line }) => {
     const timeMs = firstMs + afterMs;
-    const hadOther = (peer: Activity): boolean => (versionAt(incident, peer.node, timeMs - 1) ?? version) !== version;
+    const hadOther = (peer: (typeof peers)[number]): boolean =>
+      (versionAt(incident, peer.node, timeMs - 1) ?? version) !== version;
     const isNew = sources.length === 1 && peers.some(hadOther);
     return isNew
       ? [{ version, line: { source: sources[0] as number, line, node, timeMs }, fromMs: timeMs, untilMs: timeMs }]

@@ -55,20 +55,23 @@ function collectTraces(table: RecordTable): readonly (readonly Step[])[] {
   const keys = table.services.map(() => new Map<Message | string, number>());
   let keyCount = 0;
   const traces = new Map<number, Step[]>();
-  table.scan(({ trace, timeMs, position, service, node, message, route, isContinuation }) => {
-    if (trace === 0 || trace % stride !== 0 || isContinuation || timeMs === UNDATED || isCoarse[node]) return;
-    const own = keys[service] as (typeof keys)[number];
-    if (!own.has(message ?? route)) own.set(message ?? route, keyCount++);
-    const step = {
-      key: own.get(message ?? route) as number,
-      timeMs,
-      position,
-      service,
-      node,
-      isOptional: message !== undefined && (message.level >= 2 || DEBUG.test(message.text)),
-    };
-    if (traces.get(trace)?.push(step) === undefined) traces.set(trace, [step]);
-  });
+  table.scan(
+    ({ trace, timeMs, position, service, node, message, route, isContinuation }) => {
+      if (isContinuation || timeMs === UNDATED || isCoarse[node]) return;
+      const own = keys[service] as (typeof keys)[number];
+      if (!own.has(message ?? route)) own.set(message ?? route, keyCount++);
+      const step = {
+        key: own.get(message ?? route) as number,
+        timeMs,
+        position,
+        service,
+        node,
+        isOptional: message !== undefined && (message.level >= 2 || DEBUG.test(message.text)),
+      };
+      if (traces.get(trace)?.push(step) === undefined) traces.set(trace, [step]);
+    },
+    { traceStride: stride },
+  );
   return [...traces.values()]
     .filter(({ length }) => length <= TRACE_RECORDS_MAX)
     .map((steps) => numberRepeats(steps.sort((a, b) => a.timeMs - b.timeMs)));

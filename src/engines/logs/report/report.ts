@@ -97,7 +97,7 @@ export function diagnose(given: Incident): Interpretation {
     cluster.events.length > 0 && node < cluster.writers.length;
   const table = new RecordTable(whole);
   const measurements = measure(table);
-  const bursts = cluster.events.length > 0 ? findBursts(table).filter(isMember) : [];
+  const bursts = cluster.events.length > 0 ? findBursts(table, (node) => isMember({ node })) : [];
   const phases = findPhases(cluster, bursts);
   const objections = findLineObjections(cluster, phases);
   // The log of a node shows whether it was down. For a node without a log, a routine report would be the only evidence.

@@ -3,7 +3,8 @@
 import type { Change } from '../measure/change.ts';
 import type { Share } from '../measure/compare.ts';
 import type { Measurements } from '../measure/measure.ts';
-import type { RequestTrend, ServiceRequests } from '../measure/requests.ts';
+import type { RequestTrend, ServiceRequests } from '../measure/request-times.ts';
+import { countInPeriod } from '../measure/request-times.ts';
 import type { SortedLines } from '../measure/sorted-lines.ts';
 import { isInPeriod } from '../model/period.ts';
 import type { Span } from '../model/time-index.ts';
@@ -31,7 +32,7 @@ export function requestTotals({ changes, requests, table }: Measurements): reado
     const own = requests.services.find((each) => table.services[each.service] === service) as ServiceRequests;
     const hits = inPeriod(own.hits[trend as RequestTrend]);
     const estimate = own.estimate?.(trend as RequestTrend, (ms) => period === undefined || isInPeriod(period, ms));
-    return [hits, estimate ?? { count: hits.length, of: inPeriod(own.times).length }];
+    return [hits, estimate ?? { count: hits.length, of: countInPeriod(own.times, period) }];
   };
   const ofRequests = changes.filter(({ samples }) => samples !== undefined);
   const all = ofRequests.flatMap((change) => [change, ...(change.others ?? [])]);

@@ -34,6 +34,8 @@ export interface LineHead {
   readonly timestamp: Timestamp;
   hasCollectorTime: boolean;
   readonly collectorTime: Timestamp;
+  /** The offset of the last collector's time. */
+  collectorAt: number;
   /** Offsets of the program's own line, of its timestamp, of the message after that, and of the end of the line. */
   lineAt: number;
   timestampAt: number;
@@ -59,6 +61,7 @@ export function emptyLineHead(): LineHead {
     timestamp: emptyTimestamp(),
     hasCollectorTime: false,
     collectorTime: emptyTimestamp(),
+    collectorAt: 0,
     lineAt: 0,
     timestampAt: 0,
     messageAt: 0,
@@ -137,6 +140,7 @@ function readCollectorPrefix(head: LineHead): number {
   if (head.hasCollectorTime) completeTimestamp(timestamp, head.collectorTime);
   copyTimestamp(timestamp, head.collectorTime);
   head.hasCollectorTime = true;
+  head.collectorAt = head.timestampAt;
   return lineAt;
 }
 
@@ -148,7 +152,10 @@ function isFromContainerRuntime(timestampAt: number, { timestamp, lineAt, hasCol
 /** Whether the time is a part of the message, as in a proxy's line, so that the program's other lines may have none. */
 export function hasInnerTime({ text, hasCollectorTime, timestampAt, lineAt }: LineHead): boolean {
   return (
-    hasCollectorTime && timestampAt > lineAt && /^[\da-f.:]+:\d+ \[$/.test(text.toString('latin1', lineAt, timestampAt))
+    hasCollectorTime &&
+    timestampAt > lineAt + 2 &&
+    CHARACTER_CLASSES[text[timestampAt - 3] as number] === DIGIT &&
+    /^[\da-f.:]+:\d+ \[$/.test(text.toString('latin1', lineAt, timestampAt))
   );
 }
 
@@ -186,8 +193,8 @@ function readPrefix(start: number, head: LineHead, prefix: RegExp): number {
   const { time, writer = '', labels = '' } = match.groups ?? {};
   head.writer = writer;
   head.labels = labels;
-  if (time !== undefined)
-    head.hasCollectorTime = readTimestamp(head.text, start + match[0].indexOf(time), head.collectorTime);
+  head.collectorAt = start + match[0].indexOf(time ?? '');
+  if (time !== undefined) head.hasCollectorTime = readTimestamp(head.text, head.collectorAt, head.collectorTime);
   return start + match[0].length;
 }
 

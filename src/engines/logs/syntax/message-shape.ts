@@ -18,15 +18,27 @@ export interface ShapeHash {
   low: number;
   /** Offset of the end of the line. */
   lineEnd: number;
-  /** A masked word is long and is not hexadecimal. It may be a token, which the shape does not show. */
-  hasLongWord: boolean;
+  /**
+   * The range with the masked words that are long and not hexadecimal. They may be tokens, which the shape does not show.
+   * It ends at 0 if there are none.
+   */
+  longFrom: number;
+  longUntil: number;
   /** The number of masked words, and the offsets of the start and the end of each. */
   words: number;
   readonly bounds: Int32Array;
 }
 
 export function emptyShapeHash(): ShapeHash {
-  return { high: 0, low: 0, lineEnd: 0, hasLongWord: false, words: 0, bounds: new Int32Array(SHAPE_LENGTH_MAX + 2) };
+  return {
+    high: 0,
+    low: 0,
+    lineEnd: 0,
+    longFrom: 0,
+    longUntil: 0,
+    words: 0,
+    bounds: new Int32Array(SHAPE_LENGTH_MAX + 2),
+  };
 }
 
 /** A 53-bit key. Collisions are possible, by chance or by design, so patterns are always matched against the actual line. */
@@ -42,7 +54,7 @@ export function readShapeHash(text: DataView, from: number, into: ShapeHash): vo
   const limit = from + SHAPE_LENGTH_MAX;
   let high = 0x811c9dc5 | 0;
   let low = 0x1b873593;
-  let hasLongWord = false;
+  into.longUntil = 0;
   let filled = 0;
   const { bounds } = into;
   for (let at = from; ;) {
@@ -53,7 +65,10 @@ export function readShapeHash(text: DataView, from: number, into: ShapeHash): vo
     if (!isLast) {
       while (end > start && IS_WORD[text.getUint8(end - 1)] === 1) end--;
       while (IS_SUFFIX[text.getUint8(at)] === 1) at++;
-      if (at - end >= LONG_WORD) hasLongWord ||= !isHex(text, end, at);
+      if (at - end >= LONG_WORD && !isHex(text, end, at)) {
+        if (into.longUntil === 0) into.longFrom = end;
+        into.longUntil = at;
+      }
       while (text.getUint8(at) === HYPHEN && isHexGroup(text, at + 1)) at += 5;
       bounds[filled++] = end;
       bounds[filled++] = at;
@@ -73,7 +88,6 @@ export function readShapeHash(text: DataView, from: number, into: ShapeHash): vo
     into.low = low;
     into.lineEnd = at;
     into.words = filled >> 1;
-    into.hasLongWord = hasLongWord;
     return;
   }
 }
@@ -103,10 +117,16 @@ function nextDigitOrNewline(text: DataView, from: number): number {
 
 const LINE_END = 10;
 const HYPHEN = 45;
-const LONG_WORD = 12;
-const IS_HEX = Uint8Array.from({ length: 256 }, (_, code) => Number(/[\da-f]/.test(String.fromCharCode(code))));
+export const LONG_WORD = 12;
+/** A hexadecimal letter is in lower case. A byte outside of words has the class 0. */
+export const BYTE_CLASS = { digit: 1, hexLetter: 2, other: 4 } as const;
+export const BYTE_CLASSES = Uint8Array.from({ length: 256 }, (_, code) => {
+  const at = [/\d/, /[a-f]/, /\w/].findIndex((pattern) => pattern.test(String.fromCharCode(code)));
+  return at < 0 ? 0 : 1 << at;
+});
+const IS_HEX = BYTE_CLASSES.map((kind) => Number(kind === BYTE_CLASS.digit || kind === BYTE_CLASS.hexLetter));
 /** Other letters end a word, because one number would otherwise mask a whole Chinese or Japanese sentence. */
-const IS_WORD = Uint8Array.from({ length: 256 }, (_, code) => Number(/\w/.test(String.fromCharCode(code))));
+const IS_WORD = BYTE_CLASSES.map(Math.sign);
 /** After its digit, a word also takes the two-byte letters, as in `12µs`. */
 const IS_SUFFIX = IS_WORD.map((isWord, code) => isWord | Number(code >= 0x80 && code < 0xe0));
 

@@ -70,10 +70,10 @@ const BRACKETED_ID = /\[(?:[\w-]+,)?(?=[\da-f-]*[1-9])([\da-f]{32}|[\da-f]{8}(?:
 /** Every line of a known writer has a status, or a sign that it has none. */
 const WRITER_HINT = /[ |](?:\d{3}|-1|0|-)[ )]/;
 
-/** `known` is the writer of similar lines, or null if they have none. */
-export function rolesInText(text: string, known?: TextWriter | null): TextRoles {
+/** `known` is the writer of similar lines. */
+export function rolesInText(text: string, known?: TextWriter): TextRoles {
   const mayHaveWriter = known === undefined && WRITER_HINT.test(text);
-  const writer = mayHaveWriter ? TEXT_WRITERS.find(({ pattern }) => pattern.test(text)) : (known ?? undefined);
+  const writer = mayHaveWriter ? TEXT_WRITERS.find(({ pattern }) => pattern.test(text)) : known;
   const groups = writer?.pattern.exec(text)?.groups;
   const trace = groups?.trace ?? traceIn(text);
   if (groups !== undefined) {

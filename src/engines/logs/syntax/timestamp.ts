@@ -241,7 +241,7 @@ function readFraction(text: Uint8Array, into: Timestamp): void {
 }
 
 /** Value in ms of the last digit, by number of decimals. */
-const STEPS_MS = [100, 10, 1, 0.1, 0.01, 0.001, 0.0001, 0.00001, 0.000001];
+export const STEPS_MS = [100, 10, 1, 0.1, 0.01, 0.001, 0.0001, 0.00001, 0.000001];
 
 /** UTC offsets in hours for common abbreviations, as the tz database has them. NaN if it has several. */
 const ZONE_HOURS: Readonly<Record<string, number>> = {

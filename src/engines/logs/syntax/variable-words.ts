@@ -26,6 +26,9 @@ interface Group {
   readonly recent: Int32Array[];
 }
 
+/** Plain data, by the hash of the punctuation. */
+export type LearnedWords = Map<number, Group>;
+
 const RECENT_MAX = 512;
 const GROUPS_MAX = 20_000;
 const VARIATIONS_MAX = 200;
@@ -34,10 +37,11 @@ const MASK = '<*>';
 
 export class VariableWords {
   private readonly rules: VariationRules;
-  private readonly groups = new Map<number, Group>();
+  private readonly groups: LearnedWords;
 
-  constructor(rules: VariationRules) {
+  constructor(rules: VariationRules, groups: LearnedWords = new Map()) {
     this.rules = rules;
+    this.groups = groups;
   }
 
   find(text: string): Variation | undefined {

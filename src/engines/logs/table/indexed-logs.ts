@@ -1,17 +1,15 @@
-/** Combines the line index of a call's logs with their node names and clock corrections, and caches the result. */
+/** Combines the line index of a call's logs with their node names and clock corrections. */
 
 import { withTimeReserve } from '../../../kernel/budget.ts';
-import type { CacheEntry, TextFiles } from '../../../kernel/call-services.ts';
+import type { TextFiles } from '../../../kernel/call-services.ts';
 import type { LogContext, LogInput } from '../input/log-call.ts';
 import { stemOf } from '../input/log-origins.ts';
 import type { StoredLog } from '../input/log-parts.ts';
-import { filesOf } from '../input/open-logs.ts';
 import { metered } from '../model/meter.ts';
 import { emptyLogsOf } from './empty-logs.ts';
 import { failNotALog, mayBeLog } from './file-kind.ts';
-import { type Endpoint, LineIndex, pageOf, type Templates } from './line-index.ts';
-import { type LogCache, logCacheOf } from './log-cache.ts';
-import { isRepeatable, type ParsedLogs, readSources } from './log-sources.ts';
+import type { Endpoint, Templates } from './line-index.ts';
+import { isRepeatable, type LogSources, type ParsedLogs, readSourcesInThreads } from './log-sources.ts';
 import { type TemplateTexts, textsOf } from './message-groups.ts';
 import { describeExceeded } from './reading-limits.ts';
 import { type IndexedRows, type IndexedWriter, rowRangesOf } from './scan-rows.ts';
@@ -19,8 +17,8 @@ import type { SourceLog } from './source-log.ts';
 import { mergeOrigins } from './source-log.ts';
 import { assembleIncident, type Incident, type LogSpan } from './timeline/incident.ts';
 
-/** Plain data, which the cache stores next to the pages of the index. */
-interface Catalog extends LogSpan {
+export interface IndexedLogs extends LogSpan, IndexedRows {
+  readonly files: TextFiles;
   readonly logs: readonly IndexedLog[];
   readonly templates: Templates;
   readonly texts: TemplateTexts;
@@ -54,24 +52,14 @@ interface IndexedNode {
   readonly offsetMs: number;
 }
 
-export interface IndexedLogs extends Catalog, IndexedRows {
-  readonly files: TextFiles;
-}
-
 /** Share of the time limit after which clocks are no longer aligned, so that the query can still run. */
 const ALIGNMENT_SHARE = 0.85;
 
-export function loadIndexedLogs(input: LogInput, context: LogContext): IndexedLogs {
-  const files = filesOf(input, context.files);
-  const cache = logCacheOf(input, context);
-  const { value, buffers } = cache?.get('index') ?? buildIndex(input, context, cache);
-  const catalog = value as Catalog;
-  return { ...catalog, files, pages: buffers.map(pageOf), levels: catalog.templates.levels };
+export async function loadIndexedLogs(input: LogInput, context: LogContext): Promise<IndexedLogs> {
+  return indexLogs(await readSourcesInThreads(input, context), context);
 }
 
-function buildIndex(input: LogInput, context: LogContext, cache: LogCache | undefined): CacheEntry {
-  const index = new LineIndex();
-  const sources = readSources(input, context, index);
+export function indexLogs(sources: LogSources, context: LogContext): IndexedLogs {
   const { logs, nodeNames, truncated } = sources;
   const text = logs.find(({ lines }) => lines > 0);
   if (text !== undefined && sources.signals === undefined && truncated.size === 0 && !logs.some(mayBeLog))
@@ -81,24 +69,14 @@ function buildIndex(input: LogInput, context: LogContext, cache: LogCache | unde
     assembleIncident(logs, formats, nodeNames, meter),
   );
   const withoutEvents = (): readonly SourceLog[] => logs.map((log) => ({ ...log, events: [] }));
-  const entry = indexEntry(index, sources, aligned ?? assembleIncident(withoutEvents(), formats, nodeNames));
-  if (aligned === undefined) {
-    const { gaps } = entry.value;
-    return {
-      ...entry,
-      value: { ...entry.value, isRepeatable: false, gaps: [...gaps, 'the time limit prevented aligning the clocks'] },
-    };
-  }
-  if (isRepeatable(sources)) cache?.set('index', entry);
-  return entry;
+  const indexed = withIncident(sources, aligned ?? assembleIncident(withoutEvents(), formats, nodeNames));
+  return aligned === undefined
+    ? { ...indexed, isRepeatable: false, gaps: [...indexed.gaps, 'the time limit prevented aligning the clocks'] }
+    : indexed;
 }
 
-export function indexEntry(
-  index: LineIndex,
-  parsed: ParsedLogs,
-  incident: Incident,
-): CacheEntry & { readonly value: Catalog } {
-  const { logs, unread } = parsed;
+function withIncident(parsed: LogSources, incident: Incident): IndexedLogs {
+  const { logs, unread, files, table: index } = parsed;
   const nodes = incident.writers.map(
     ({ name, offset, writer: { service } }): IndexedNode => ({ name, service, offsetMs: offset.offsetMs }),
   );
@@ -119,7 +97,10 @@ export function indexEntry(
   const gaps = unread
     .filter(({ mayHoldLog }) => mayHoldLog)
     .map(({ name, reason }) => `${name} was not read (${reason})`);
-  const value: Catalog = {
+  return {
+    files,
+    pages: index.pages,
+    levels: index.templates.levels,
     logs: indexed,
     templates: index.templates,
     texts: textsOf(index.templates),
@@ -139,5 +120,4 @@ export function indexEntry(
     emptyLogs: emptyLogsOf(parsed),
     origins: mergeOrigins(logs),
   };
-  return { value, buffers: index.buffers };
 }

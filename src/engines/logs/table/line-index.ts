@@ -3,17 +3,17 @@
  * The facts of a request take 12 more. Their memory is not touched in a log without any.
  * The digest, and queries by time, node, level or template, scan this index and read only the lines that they return.
  *
- * The logs of a call share one index, in which each log has a range of rows. The pages are shared memory, so that a
- * server can keep them between calls without copying.
+ * Each log is read into an index of its own, its segment. `merge-segments.ts` joins the pages of all segments. They are
+ * shared memory, so that they pass between threads without copying.
  */
 
-import type { RequestFacts } from '../decode/request-facts.ts';
+import type { RequestFacts } from '../decode/decoded-line.ts';
 import { generalized, TEMPLATE_RULES, type Template } from '../decode/template.ts';
 import { traceHashOf } from '../decode/word-places.ts';
 import type { EventType } from '../model/event.ts';
 import type { Level, LevelName } from '../syntax/level.ts';
 import type { StateChange } from '../syntax/state-changes.ts';
-import { VariableWords } from '../syntax/variable-words.ts';
+import { type LearnedWords, VariableWords } from '../syntax/variable-words.ts';
 
 export interface IndexedTemplate extends Template {
   readonly levelName: LevelName | undefined;
@@ -55,6 +55,7 @@ export interface Endpoint {
 
 export const PAGE_ROWS = 65_536;
 export const STATUS_BITS = 10;
+export const STATUS_MASK = (1 << STATUS_BITS) - 1;
 /** Further routes count as none. */
 export const ENDPOINTS_MAX = 20_000;
 export const TEMPLATE_SHIFT = 15;
@@ -72,14 +73,20 @@ export const OVERFLOW_TEMPLATES = LEVELS.length;
 /** A limit beyond which the index is less exact. */
 export type IndexLimit = 'lines' | 'messages' | 'sources';
 
-export function pageOf(buffer: SharedArrayBuffer): IndexPage {
+function newPage(rows: number): IndexPage {
+  const buffer = new SharedArrayBuffer(24 * rows);
   return {
-    times: new Float64Array(buffer, 0, PAGE_ROWS),
-    kinds: new Uint32Array(buffer, 8 * PAGE_ROWS, PAGE_ROWS),
-    requests: new Uint32Array(buffer, 12 * PAGE_ROWS, PAGE_ROWS),
-    traces: new Uint32Array(buffer, 16 * PAGE_ROWS, PAGE_ROWS),
-    durations: new Float32Array(buffer, 20 * PAGE_ROWS, PAGE_ROWS),
+    times: new Float64Array(buffer, 0, rows),
+    kinds: new Uint32Array(buffer, 8 * rows, rows),
+    requests: new Uint32Array(buffer, 12 * rows, rows),
+    traces: new Uint32Array(buffer, 16 * rows, rows),
+    durations: new Float32Array(buffer, 20 * rows, rows),
   };
+}
+
+/** Selects one trace in `stride` by its hash, so that all logs keep the same ones. */
+export function isSampled(trace: number, stride: number): boolean {
+  return trace !== 0 && (trace | 0) % stride === 0;
 }
 
 /** The index keeps seven digits, and a whole number up to four hours. */
@@ -92,37 +99,76 @@ export function durationMsAt(pages: readonly IndexPage[], row: number): number |
 }
 
 export interface LineTable {
-  readonly buffers: readonly SharedArrayBuffer[];
+  /** The page of a row is its number divided by `PAGE_ROWS`. The last page of a log may be shorter. */
+  readonly pages: readonly IndexPage[];
   readonly templates: Templates;
   readonly endpoints: readonly Endpoint[];
   readonly exceeded: ReadonlySet<IndexLimit>;
 }
 
-export class LineIndex implements LineTable {
-  readonly buffers: SharedArrayBuffer[] = [];
-  readonly templates = {
-    entries: LEVELS.map(
-      (level): IndexedTemplate => ({
-        text: '',
-        error: '',
-        levelName: ([undefined, 'warn', 'error', 'fatal'] as const)[level],
-        failure: 0,
-        role: 'message',
-      }),
-    ),
-    levels: [...LEVELS],
-    types: new Map<number, Set<EventType | 'identity'>>(),
+/** All of an index but its pages, as plain data. */
+export type Dictionary = ReturnType<typeof newDictionary>;
+
+function newDictionary() {
+  const overflowOf = (level: Level): IndexedTemplate => ({
+    text: '',
+    error: '',
+    levelName: ([undefined, 'warn', 'error', 'fatal'] as const)[level],
+    failure: 0,
+    role: 'message',
+  });
+  const types = new Map<number, Set<EventType | 'identity'>>();
+  return {
+    templates: { entries: LEVELS.map(overflowOf), levels: [...LEVELS], types },
+    templateNumbers: LEVELS.map(() => new Map<string, number>()),
+    words: new Map() as LearnedWords,
+    endpoints: [{ service: '', route: '' }] as Endpoint[],
+    endpointNumbers: new Map<string, Map<string, number>>(),
+    exceeded: new Set<IndexLimit>(),
+    rows: 0,
+    hasRequests: false,
   };
-  readonly endpoints: Endpoint[] = [{ service: '', route: '' }];
-  readonly exceeded = new Set<IndexLimit>();
-  rows = 0;
-  private readonly templateNumbers = LEVELS.map(() => new Map<string, number>());
-  private readonly words = new VariableWords(TEMPLATE_RULES);
-  private readonly endpointNumbers = new Map<string, Map<string, number>>();
-  private page!: IndexPage;
+}
+
+/** A log may have more lines than its size suggests. Its first page then grows by this factor. */
+const GROWTH = 4;
+const FIRST_ROWS_MIN = 64;
+const NO_PAGE = newPage(0);
+
+export class LineIndex {
+  readonly dictionary: Dictionary;
+  readonly pages: IndexPage[] = [];
+  private readonly words: VariableWords;
+  private readonly firstRows: number;
+  private page = NO_PAGE;
+
+  /** The rows of a given dictionary are empty, until `columns` are filled. */
+  constructor(expectedRows = 0, dictionary = newDictionary()) {
+    this.dictionary = dictionary;
+    this.words = new VariableWords(TEMPLATE_RULES, dictionary.words);
+    this.firstRows = Math.min(PAGE_ROWS, Math.max(FIRST_ROWS_MIN, Math.ceil(expectedRows), dictionary.rows));
+    while (this.pages.length * PAGE_ROWS < dictionary.rows) this.addPage();
+  }
+
+  get table(): LineTable {
+    const { templates, endpoints, exceeded } = this.dictionary;
+    return { pages: this.pages, templates, endpoints, exceeded };
+  }
+
+  /** Returns the bytes that the rows use. */
+  columns(): Uint8Array[] {
+    const { rows, hasRequests } = this.dictionary;
+    return this.pages.flatMap(({ times, kinds, requests, traces, durations }, page) =>
+      (hasRequests ? [times, kinds, requests, traces, durations] : [times, kinds]).map(
+        ({ buffer, byteOffset, BYTES_PER_ELEMENT: size }) =>
+          new Uint8Array(buffer, byteOffset, size * Math.min(PAGE_ROWS, rows - page * PAGE_ROWS)),
+      ),
+    );
+  }
 
   templateOf(template: IndexedTemplate, level: Level): number {
-    const { entries, levels } = this.templates;
+    const { templates, templateNumbers, exceeded } = this.dictionary;
+    const { entries, levels } = templates;
     const { levelName, failure, role, cause = '', change } = template;
     const [text, error] = [generalized(template.text, this.words), generalized(template.error, this.words)];
     const key = [
@@ -134,11 +180,11 @@ export class LineIndex implements LineTable {
       role,
       change && JSON.stringify(change),
     ].join('\n');
-    const numbers = this.templateNumbers[level] as Map<string, number>;
+    const numbers = templateNumbers[level] as Map<string, number>;
     const known = numbers.get(key);
     if (known !== undefined) return known;
     if (numbers.size >= TEMPLATES_PER_LEVEL_MAX) {
-      this.exceeded.add('messages');
+      exceeded.add('messages');
       return level;
     }
     if (text === template.text) this.words.learn(text);
@@ -152,36 +198,37 @@ export class LineIndex implements LineTable {
   }
 
   addType(template: number, type: EventType | 'identity'): void {
-    const { types } = this.templates;
+    const { types } = this.dictionary.templates;
     if (types.get(template)?.add(type) === undefined) types.set(template, new Set([type]));
   }
 
   /** Ignores the lines beyond `ROWS_MAX`. */
   add(template: number, writer: number, atMs: number, isContinuation: boolean): void {
-    const at = this.rows & (PAGE_ROWS - 1);
-    if (at === 0 && !this.addPage()) return;
+    const at = this.dictionary.rows & (PAGE_ROWS - 1);
+    if (at === 0) {
+      if (!this.addPage()) return;
+    } else if (at === this.page.times.length) this.growPage();
     this.page.times[at] = atMs;
     this.page.kinds[at] = (template << TEMPLATE_SHIFT) | (isContinuation ? CONTINUES : 0) | writer;
-    this.rows++;
+    this.dictionary.rows++;
   }
 
   /** Completes the last row. */
-  addRequest(
-    { trace, traceHash, status = 0, durationMs, bareDuration, route = '' }: RequestFacts,
-    service: string,
-  ): void {
-    if (this.rows >= ROWS_MAX) return;
-    const at = (this.rows - 1) & (PAGE_ROWS - 1);
+  addRequest({ trace, traceHash, status = 0, durationMs, bareDuration }: RequestFacts, endpoint: number): void {
+    const { dictionary } = this;
+    if (dictionary.rows >= ROWS_MAX) return;
+    dictionary.hasRequests = true;
+    const at = (dictionary.rows - 1) & (PAGE_ROWS - 1);
     const { requests, traces, durations } = this.page;
-    requests[at] = (this.endpointOf(service, route) << STATUS_BITS) | status;
+    requests[at] = (endpoint << STATUS_BITS) | status;
     if (traceHash !== undefined || trace !== undefined) traces[at] = traceHash ?? traceHashOf(trace as string);
     if (durationMs !== undefined) durations[at] = durationMs + 1;
     // A writer of whole numbers rounds its fast requests to 0, of which no multiple is slow.
     else if (bareDuration !== undefined) durations[at] = -(bareDuration || 1);
   }
 
-  private endpointOf(service: string, route: string): number {
-    const { endpoints, endpointNumbers } = this;
+  endpointOf(service: string, route: string): number {
+    const { endpoints, endpointNumbers } = this.dictionary;
     const known = endpointNumbers.get(service)?.get(route);
     if (known !== undefined) return known;
     if (endpoints.length >= ENDPOINTS_MAX) return endpointNumbers.get(service)?.get('') ?? 0;
@@ -192,33 +239,27 @@ export class LineIndex implements LineTable {
     return endpoints.push(endpoint) - 1;
   }
 
-  /** Removes the rows from `row` on. */
-  truncate(row: number): void {
-    this.rows = row;
-    this.buffers.length = Math.ceil(row / PAGE_ROWS);
-    const last = this.buffers.at(-1);
-    if (last === undefined) return;
-    this.page = pageOf(last);
-    const { requests, traces, durations } = this.page;
-    for (const column of [requests, traces, durations]) column.fill(0, row % PAGE_ROWS || PAGE_ROWS);
-  }
-
   private addPage(): boolean {
-    if (this.rows >= ROWS_MAX) {
-      this.exceeded.add('lines');
+    if (this.pages.length * PAGE_ROWS >= ROWS_MAX) {
+      this.dictionary.exceeded.add('lines');
       return false;
     }
-    const buffer = new SharedArrayBuffer(24 * PAGE_ROWS);
-    this.buffers.push(buffer);
-    this.page = pageOf(buffer);
+    this.page = newPage(this.pages.length === 0 ? this.firstRows : PAGE_ROWS);
+    this.pages.push(this.page);
     return true;
   }
 
-  /** Shifts the times of one writer from `firstRow` on, once their year is known. */
-  shift(firstRow: number, writer: number, byMs: number): void {
-    const pages = this.buffers.map(pageOf);
-    for (let row = firstRow; row < this.rows; row++) {
-      const { times, kinds } = pages[Math.floor(row / PAGE_ROWS)] as IndexPage;
+  private growPage(): void {
+    const page = newPage(Math.min(PAGE_ROWS, GROWTH * this.page.times.length));
+    for (const column of Object.keys(page) as (keyof IndexPage)[]) page[column].set(this.page[column]);
+    this.page = page;
+    this.pages[0] = page;
+  }
+
+  /** Shifts the times of one writer, once their year is known. */
+  shift(writer: number, byMs: number): void {
+    for (let row = 0; row < this.dictionary.rows; row++) {
+      const { times, kinds } = this.pages[Math.floor(row / PAGE_ROWS)] as IndexPage;
       const at = row % PAGE_ROWS;
       if (((kinds[at] as number) & WRITER_MASK) === writer) times[at] = (times[at] as number) + byMs;
     }

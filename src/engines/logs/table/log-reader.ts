@@ -1,22 +1,21 @@
 /** Turns the decoded lines of one log, in time order, into events, node aliases and rows of the line index. */
 
-import type { DecodedLine } from '../decode/line-decoder.ts';
+import type { DecodedLine, RequestFacts } from '../decode/decoded-line.ts';
 import { FROM_PATTERN } from '../decode/line-fields.ts';
-import { templateOfLine } from '../decode/line-kinds.ts';
+import { templateOfKind } from '../decode/line-kinds.ts';
 import { cachedOriginsOf } from '../decode/origins.ts';
 import { clusterIdIn } from '../decode/patterns/cluster-id.ts';
 import { aliasesOf, emptyFields, type Fields, readField } from '../decode/patterns/fields.ts';
 import { matchPattern } from '../decode/patterns/pattern.ts';
 import type { IndexedRow } from '../decode/patterns/row-index.ts';
 import { serviceOf } from '../decode/record.ts';
-import { type RequestFacts, requestFactsOf } from '../decode/request-facts.ts';
+import { requestFactsOf } from '../decode/request-facts.ts';
 import { masked } from '../decode/template.ts';
 import { OrderCheck } from '../decode/time-order.ts';
-import { stemOf } from '../input/log-origins.ts';
 import { type EventType, HEURISTIC_STATEMENT, NO_DETAILS } from '../model/event.ts';
 import { StringPool } from '../model/string-pool.ts';
 import { lastCauseIn } from '../syntax/exception.ts';
-import { nameOf, ROLES, type Role } from '../syntax/field-names.ts';
+import { ROLES, type Role } from '../syntax/field-names.ts';
 import { messageOfJson } from '../syntax/json-line.ts';
 import type { LineLayout } from '../syntax/layout.ts';
 import { type Level, severityOf } from '../syntax/level.ts';
@@ -27,8 +26,7 @@ import { EventList } from './event-list.ts';
 import type { IndexedTemplate, LineIndex } from './line-index.ts';
 import { OVERFLOW_TEMPLATES } from './line-index.ts';
 import { type MutableWriter, Writers } from './log-writers.ts';
-import { servicesOf } from './service.ts';
-import type { LogContent, LogWriter } from './source-log.ts';
+import type { LogContent } from './source-log.ts';
 import { type NodeClock, tick } from './timeline/node-clock.ts';
 
 /** A stack trace states its error within this many lines. */
@@ -41,16 +39,14 @@ const VARIANTS = 6;
 
 const NO_FACTS = {};
 
+/** A structured clone of a reader is its whole state, apart from the index. `resume` continues from one. */
 export class LogReader {
   readonly order = new OrderCheck();
   /** Also the number of the current line. */
   lines = 0;
-  private readonly source: number;
-  private readonly name: string;
-  private readonly index: LineIndex;
-  private readonly firstRow: number;
+  readonly #index: LineIndex;
   private readonly strings = new StringPool();
-  private readonly writers: Writers;
+  private readonly writers = new Writers(this.strings);
   private readonly events = new EventList(this.strings);
   private readonly aliases = new Map<string, readonly string[]>();
   private readonly levels = { warnings: 0, errors: 0, isTelling: false };
@@ -64,12 +60,16 @@ export class LogReader {
   private hasCredentials = false;
   private adoptedZoneMs: number | undefined;
 
-  constructor(source: number, index: LineIndex, name: string) {
-    this.source = source;
-    this.name = name;
-    this.index = index;
-    this.firstRow = index.rows;
-    this.writers = new Writers(this.strings, () => index.exceeded.add('sources'));
+  constructor(index: LineIndex) {
+    this.#index = index;
+  }
+
+  static resume(clone: LogReader, index: LineIndex): LogReader {
+    Object.setPrototypeOf(clone.order, OrderCheck.prototype);
+    Object.setPrototypeOf(clone.strings, StringPool.prototype);
+    Object.setPrototypeOf(clone.events, EventList.prototype);
+    Writers.revive(clone.writers);
+    return Object.assign(new LogReader(index), clone);
   }
 
   /** The number of events and names that are stored so far. */
@@ -102,25 +102,57 @@ export class LogReader {
     if (head.messageAt < head.end) writer.lastLine = this.lines;
     if (shape.stackPart === 'frame') this.stackLines++;
     this.hasCredentials ||= line.isMasked;
-    const facts = isContinuation ? undefined : requestFactsOf(line, layout);
-    const template = this.templateOf(line, facts?.status ?? 0, isContinuation, layout);
-    if (layout.roles !== undefined && this.showsAssignedRole(line, layout.roles)) this.addOrigins(line, layout);
-    this.index.add(template, writer.number, writer.clock.nowMs ?? Number.NaN, isContinuation);
-    if (facts !== undefined || head.program !== '') this.addRequest(facts, head.program, writer);
+    const template = this.addRow(line, layout, writer, isContinuation);
     if (shape.mayHaveVersion) this.writers.addVersion(writer, borrowMessage(head), this.lines);
     if (shape.rows.length > 0 || shape.mayHaveClusterId) this.addEvent(line, template, writer, hasTimestamp);
     if (line.rest !== '' && this.events.isUnexplained(writer.number))
       for (const text of line.rest.split('\n')) this.events.explain(text, writer.number, this.lines);
   }
 
-  private templateOf(line: DecodedLine, status: number, isContinuation: boolean, layout: LineLayout): number {
+  /** Returns the template of the row. */
+  private addRow(line: DecodedLine, layout: LineLayout, writer: MutableWriter, isContinuation: boolean): number {
+    const index = this.#index;
+    const { pattern, head } = line;
+    const known = isContinuation || pattern?.knowsFacts !== true ? undefined : pattern;
+    const facts = known !== undefined ? known.facts : isContinuation ? undefined : requestFactsOf(line, layout);
+    const template =
+      known !== undefined && known.template >= 0
+        ? known.template
+        : this.templateOf(line, facts, isContinuation, layout);
+    const level = index.dictionary.templates.levels[template] as Level;
+    if (level > 0) this.countLevel(level);
+    if (layout.roles !== undefined && this.showsAssignedRole(line, layout.roles)) this.addOrigins(line, layout, facts);
+    index.add(template, writer.number, writer.clock.nowMs ?? Number.NaN, isContinuation);
+    let endpoint = known?.endpoint ?? -1;
+    if (facts !== undefined || head.program !== '') {
+      const service = facts?.service ?? (head.program === '' ? '' : (serviceOf(head.program) ?? ''));
+      if (facts?.status !== undefined) this.requests++;
+      if ((facts?.traceHash ?? facts?.trace) !== undefined) this.traced++;
+      if (service !== '') this.writers.addService(writer, service);
+      if (endpoint < 0) endpoint = index.endpointOf(service, facts?.route ?? '');
+      index.addRequest(facts ?? NO_FACTS, endpoint);
+    }
+    // The subject of a change of state may be a masked word.
+    if (known !== undefined && known.template < 0 && line.kind.shape.statePatterns.length === 0) {
+      known.template = template;
+      known.endpoint = endpoint;
+    }
+    return template;
+  }
+
+  private templateOf(
+    line: DecodedLine,
+    facts: RequestFacts | undefined,
+    isContinuation: boolean,
+    layout: LineLayout,
+  ): number {
     const { kind, head } = line;
+    const status = facts?.status ?? 0;
     // A mask would hide the status of a failed request, so each such status has its own template.
     const failure = status >= 400 ? status : 0;
     const levelName = isContinuation && !head.hasTimestamp ? kind.level?.name : line.level;
     const stated = severityOf(levelName);
     const level = Math.max(stated, failure >= 500 ? 2 : Math.sign(failure)) as Level;
-    if (level > 0) this.countLevel(level);
     const variant =
       (failure || Math.sign(status)) * VARIANTS +
       (stated || (levelName === 'info' ? 4 : levelName === 'debug' ? 5 : 0));
@@ -128,14 +160,11 @@ export class LogReader {
     const isNew = template === undefined && this.examples++ < EXAMPLES_MAX;
     if (template === undefined) {
       const role = roleOf(kind.shape.text, status > 0 && stated < 2);
-      template = this.index.templateOf(
-        { ...templateOfLine(head, kind, kind.example), levelName, failure, role },
-        level,
-      );
+      template = this.#index.templateOf({ ...templateOfKind(head, kind), levelName, failure, role }, level);
       kind.templates.set(variant, template);
     }
     const isExample = this.lines <= FIRST_LINES || isNew;
-    if (isExample && !isContinuation) this.addOrigins(line, layout);
+    if (isExample && !isContinuation) this.addOrigins(line, layout, facts);
     return line.rest === '' && kind.shape.statePatterns.length === 0 ? template : this.refined(template, line, level);
   }
 
@@ -146,17 +175,9 @@ export class LogReader {
     const text = (object && statePatterns.length > 0 ? messageOfJson(own)?.text : undefined) ?? own;
     const change = stateChangeIn(text, head.program, statePatterns);
     const cause = rest === '' ? undefined : lastCauseIn(`${own}\n${rest}`);
-    const entry = this.index.templates.entries[template];
+    const entry = this.#index.dictionary.templates.entries[template];
     if (entry === undefined || template < OVERFLOW_TEMPLATES || (change ?? cause) === undefined) return template;
-    return this.index.templateOf({ ...entry, change, cause: cause && masked(cause) }, level);
-  }
-
-  private addRequest(facts: RequestFacts | undefined, program: string, writer: MutableWriter): void {
-    const service = facts?.service ?? serviceOf(program) ?? '';
-    if (facts?.status !== undefined) this.requests++;
-    if ((facts?.traceHash ?? facts?.trace) !== undefined) this.traced++;
-    if (service !== '') this.writers.addService(writer, service);
-    this.index.addRequest(facts ?? NO_FACTS, service);
+    return this.#index.templateOf({ ...entry, change, cause: cause && masked(cause) }, level);
   }
 
   private countLevel(level: Level): void {
@@ -176,8 +197,8 @@ export class LogReader {
     });
   }
 
-  private addOrigins(line: DecodedLine, layout: LineLayout): void {
-    for (const [role, origin] of cachedOriginsOf(line, layout))
+  private addOrigins(line: DecodedLine, layout: LineLayout, facts: RequestFacts | undefined): void {
+    for (const [role, origin] of cachedOriginsOf(line, layout, facts))
       this.origins.set(role, (this.origins.get(role) ?? new Set<string>()).add(this.strings.intern(origin)));
   }
 
@@ -186,20 +207,20 @@ export class LogReader {
     const text = borrowMessage(head);
     const type = this.recognize(writer, rows, (isJson ? messageOfJson(text)?.text : undefined) ?? text, hasTimestamp);
     if (type !== undefined) {
-      this.index.addType(template, type);
-      this.levels.isTelling ||= this.index.templates.levels[template] !== 0;
+      this.#index.addType(template, type);
+      this.levels.isTelling ||= this.#index.dictionary.templates.levels[template] !== 0;
     } else if (mayHaveClusterId) this.addCluster(clusterIdIn(text), writer, text, hasTimestamp);
   }
 
   private addCluster(group: string | undefined, writer: MutableWriter, text: string, hasTimestamp: boolean): void {
     if (group === undefined) return;
-    const { source, lines: line } = this;
+    const { lines: line } = this;
     const { clock, number } = writer;
     const details = { ...NO_DETAILS, kind: 'cluster_id', group };
     const event = {
       type: 'view_change' as const,
       system: '',
-      source,
+      source: 0,
       writer: number,
       line,
       atMs: clock.nowMs,
@@ -211,13 +232,15 @@ export class LogReader {
   /** Shifts the times that a writer logged before its first timestamp with a year. */
   private shiftTimes(writer: MutableWriter, byMs: number): void {
     this.events.move(writer.number, byMs);
-    this.index.shift(this.firstRow, writer.number, byMs);
+    this.#index.shift(writer.number, byMs);
   }
 
+  /** The events have the source 0, until `withPlace` numbers the log. */
   finish(): LogContent {
-    const { lines, timestamped, recognized, stackLines, levels, origins, hasCredentials, index } = this;
-    const isOneService = [...(origins.get('source') ?? [])].some((key) => nameOf(key, 'source')?.includes('instance'));
-    const writers = isOneService ? asInstancesOf(stemOf(this.name), this.writers.finish()) : this.writers.finish();
+    const { lines, timestamped, recognized, stackLines, levels, origins, hasCredentials } = this;
+    const { table, dictionary } = this.#index;
+    const writers = this.writers.finish();
+    if (this.writers.isOverflowing) dictionary.exceeded.add('sources');
     return {
       lines,
       timestamped,
@@ -233,9 +256,9 @@ export class LogReader {
       events: this.events.events,
       aliases: [...this.aliases.values()],
       rows: {
-        table: index,
-        from: this.firstRow,
-        until: index.rows,
+        table,
+        from: 0,
+        until: dictionary.rows,
         firstMs: writers.map(({ clock }) => clock.firstMs),
       },
     };
@@ -257,12 +280,12 @@ export class LogReader {
     if (fields.self.length + fields.same.length + fields.members.length > 0) this.addNames(writer, fields);
     const { type, system } = row;
     if (type === 'identity') return type;
-    const { source, lines: line } = this;
+    const { lines: line } = this;
     const { details } = fields;
     const { clock, number } = writer;
     const statement = row.pattern.source;
     this.events.add(
-      { type, system, source, writer: number, line, atMs: clock.nowMs, details, statement },
+      { type, system, source: 0, writer: number, line, atMs: clock.nowMs, details, statement },
       message,
       hasTimestamp,
     );
@@ -293,14 +316,6 @@ export class LogReader {
     }
     return best;
   }
-}
-
-/** The ids of instances name no service, unless they have the form of a replica's name. */
-function asInstancesOf(service: string, writers: readonly LogWriter[]): readonly LogWriter[] {
-  const derived = servicesOf(writers.map(({ name }) => name));
-  return writers.map((writer, at) =>
-    writer.service === '' && derived[at] === writer.name && writers.length > 1 ? { ...writer, service } : writer,
-  );
 }
 
 const DETAIL =

@@ -1,5 +1,5 @@
 /** Assigns each line of a log to its writer: the one that a collector names, or else that of the current section. */
-import type { DecodedLine } from '../decode/line-decoder.ts';
+import type { DecodedLine } from '../decode/decoded-line.ts';
 import { RecordBoundary } from '../decode/record-boundary.ts';
 import type { StringPool } from '../model/string-pool.ts';
 import { messageOf } from '../syntax/line-head.ts';
@@ -41,15 +41,21 @@ const VERSION_SHARE_MIN = 0.2;
 export class Writers {
   /** The number of writers and of their own names. */
   names = 0;
+  isOverflowing = false;
   private readonly strings: StringPool;
-  private readonly onOverflow: () => void;
   private readonly byName = new Map<string, MutableWriter>();
   private readonly sections = new Sections();
   private current: MutableWriter | undefined;
 
-  constructor(strings: StringPool, onOverflow: () => void) {
+  constructor(strings: StringPool) {
     this.strings = strings;
-    this.onOverflow = onOverflow;
+  }
+
+  /** Gives a structured clone its methods back. */
+  static revive(clone: Writers): void {
+    Object.setPrototypeOf(clone, Writers.prototype);
+    Object.setPrototypeOf(clone.sections, Sections.prototype);
+    for (const { boundary } of clone.byName.values()) Object.setPrototypeOf(boundary, RecordBoundary.prototype);
   }
 
   writerOf({ head, kind }: DecodedLine, line: number): MutableWriter {
@@ -119,7 +125,7 @@ export class Writers {
   private create(borrowed: string): MutableWriter {
     const { byName } = this;
     if (byName.size >= WRITERS_MAX && borrowed !== OTHERS) {
-      this.onOverflow();
+      this.isOverflowing = true;
       return this.named(OTHERS);
     }
     const name = this.strings.intern(borrowed);

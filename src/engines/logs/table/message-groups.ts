@@ -44,6 +44,8 @@ export interface LineTemplate extends IndexedTemplate {
   readonly fullText: string;
   /** False for a blank record, and for those beyond the limit on templates. */
   readonly hasWords: boolean;
+  /** It collects the lines beyond that limit. */
+  readonly isOverflow: boolean;
 }
 
 /** The lines beyond the limit on templates have nothing in common, so they are no message. */
@@ -68,7 +70,19 @@ export function templatesByTable({ logs }: Incident): ReadonlyMap<LineTable, rea
         number >= OVERFLOW_TEMPLATES && (role === 'message' || (role === 'request' && templates.types.has(number)));
       const message = isMessage ? messageOf(fullText, number, templates) : undefined;
       const hasWords = /\p{L}/u.test(`${text}${error}`.replace(/\b(?:FATAL|ERROR|WARN) --/, ''));
-      return { role, levelName, failure, cause, change, text, error, fullText, hasWords, message };
+      return {
+        role,
+        levelName,
+        failure,
+        cause,
+        change,
+        text,
+        error,
+        fullText,
+        hasWords,
+        message,
+        isOverflow: number < OVERFLOW_TEMPLATES,
+      };
     });
   };
   return new Map([...new Set(logs.map(({ rows }) => rows.table))].map((table) => [table, templatesOf(table)]));

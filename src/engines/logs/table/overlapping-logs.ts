@@ -7,7 +7,7 @@ import type { TextFiles } from '../../../kernel/call-services.ts';
 import { isExportName } from '../decode/export-files.ts';
 import { readLines } from '../input/log-parts.ts';
 import { severityOf } from '../syntax/level.ts';
-import { CONTINUES, type IndexPage, type LineIndex, PAGE_ROWS, pageOf, TEMPLATE_SHIFT } from './line-index.ts';
+import { CONTINUES, type IndexPage, type LineTable, PAGE_ROWS, TEMPLATE_SHIFT } from './line-index.ts';
 import { folderOf } from './shared-zone.ts';
 import type { SourceLog } from './source-log.ts';
 
@@ -19,14 +19,14 @@ const SAME_TIME_MAX = 1000;
 export function findOverlaps(
   logs: readonly SourceLog[],
   isFree: (source: number) => boolean,
-  index: LineIndex,
+  index: LineTable,
   files: TextFiles,
 ): readonly number[] {
   const groups = [...logs.keys()];
   const hasErrorLog = logs.some(isErrorLog);
   const candidates = groups.filter((source) => isFree(source) && (hasErrorLog || isExport(logs[source] as SourceLog)));
   if (candidates.length < 2) return groups;
-  const pages = index.buffers.map(pageOf);
+  const { pages } = index;
   const starts = candidates.map((source) => ({ source, rows: firstRows(logs[source] as SourceLog, pages) }));
   const byTime = new Map(starts.flatMap(({ rows }) => rows.map((row) => [timeAt(pages, row), [] as Row[]])));
   for (const source of candidates) {
@@ -71,8 +71,8 @@ const ORIGINALS_MAX = 5;
  * Returns the logs of errors whose every record is also in a log of their folder, with the name of that log. An output
  * may word an error differently, so only the first must have the same template. Whole seconds would prove nothing.
  */
-export function findCopies(logs: readonly SourceLog[], index: LineIndex): ReadonlyMap<string, string> {
-  const pages = index.buffers.map(pageOf);
+export function findCopies(logs: readonly SourceLog[], index: LineTable): ReadonlyMap<string, string> {
+  const { pages } = index;
   const errorsOf = ({ rows: { from, until } }: SourceLog): { template: number; ms: number }[] => {
     const errors = [];
     for (let row = from; row < until; row++) {

@@ -2,19 +2,24 @@
  * Reads the files of one log. Lines in time order take a single pass. Otherwise a second pass collects their times, and
  * they are then read in sorted batches, so that memory does not depend on the order.
  */
+
 import type { TextFile, TextFiles } from '../../../kernel/call-services.ts';
+import { BuildDateFilter } from '../decode/build-date.ts';
+import type { DecodedLine } from '../decode/decoded-line.ts';
 import { findLayout } from '../decode/find-layout.ts';
-import { type DecodedLine, LineDecoder } from '../decode/line-decoder.ts';
-import { LineKinds } from '../decode/line-kinds.ts';
+import { LineDecoder } from '../decode/line-decoder.ts';
+import { type Description, type LearnedKinds, LineKinds, noLearnedKinds } from '../decode/line-kinds.ts';
+import type { Credit } from '../decode/memo/line-memo.ts';
 import { createShapeCache, type ShapeCache } from '../decode/shape-cache.ts';
 import { OverlapCheck, TimeOrder } from '../decode/time-order.ts';
 import { blocksOf, newConversion } from '../input/container.ts';
-import { batchSizeOf, keepBlocks, type LogFile, type LogPart, type RawLine, readLines } from '../input/log-parts.ts';
+import { batchSizeOf, keepBlocks, type LogFile, type RawLine, readLines } from '../input/log-parts.ts';
 import type { LogFormat } from '../model/log-format.ts';
 import { LINE_LENGTH_MAX } from '../syntax/lines.ts';
 import { LineIndex, ROWS_MAX } from './line-index.ts';
 import { LogReader } from './log-reader.ts';
 import type { SourceLog } from './source-log.ts';
+import { type Segment, withPlace } from './source-log.ts';
 
 export interface LogSource {
   /** A file name or a caller-supplied label. */
@@ -26,10 +31,28 @@ export interface LogSource {
 export interface ReadLogOptions {
   /** The formats to recognize. Reuse the same array across calls to reuse its caches. */
   readonly formats: readonly LogFormat[];
-  /** Receives one row for each line. Default: an index for this log alone. */
-  readonly index?: LineIndex | undefined;
+  /** The logs of a call share this, which changes no result. */
+  readonly shared?: Shared;
   /** Runs a step, or returns false to end the log before it. The caller bounds time and memory this way. */
   readonly runStep?: (run: () => void, step: ReadStep) => boolean;
+  /** An empty index, or that of `open`. */
+  readonly index?: LineIndex | undefined;
+  /** The state of an earlier read, whose files have only grown. */
+  readonly open?: OpenLog | undefined;
+  /** Receives the state after the last complete line, if a later read can continue there. It changes afterward. */
+  readonly onEnd?: (open: OpenLog) => void;
+}
+
+/** The state of a read between two lines, which structured cloning copies. The last span of the last part is next. */
+export interface OpenLog extends Scanned {
+  readonly reader: LogReader;
+  readonly kinds: LearnedKinds;
+  readonly buildDates: BuildDateFilter;
+}
+
+interface Scanned {
+  readonly parts: OpenPart[];
+  characters: number;
 }
 
 export interface ReadStep {
@@ -51,64 +74,54 @@ function shapeCacheFor(formats: readonly LogFormat[]): ShapeCache {
   return cache;
 }
 
-/** What the logs of one index share. */
-interface Shared {
-  /** They hold the numbers of its templates. */
-  readonly kinds: LineKinds;
+export interface Shared {
+  readonly descriptions: Map<number, Description>;
+  /** Without it, every line takes the general path. */
+  readonly credit: Credit | undefined;
   /** How much converted text may still be kept. */
-  readonly memory: { characters: number };
+  keptCharacters: number;
 }
 
-const SHARED = new WeakMap<LineIndex, Shared>();
-const KEPT_CHARACTERS_MAX = 2 ** 26;
-
-function sharedBy(index: LineIndex, formats: readonly LogFormat[]): Shared {
-  const shared = SHARED.get(index) ?? {
-    kinds: new LineKinds(shapeCacheFor(formats), true),
-    memory: { characters: KEPT_CHARACTERS_MAX },
-  };
-  SHARED.set(index, shared);
-  return shared;
+export function newShared(): Shared {
+  return { descriptions: new Map(), credit: { points: 0 }, keptCharacters: 2 ** 26 };
 }
 
 export function readLog({ name, text }: LogSource, source: number, options: ReadLogOptions): SourceLog {
   const files: TextFiles = { list: () => [name], read: (_, use) => use({ bytes: 0, bytesRead: 0, chunks: text }) };
-  return readLogFiles({ name, files: [{ name, path: name, layout: findLayout(text).layout }] }, files, source, options);
+  const log = { files: [{ name, path: name, layout: findLayout(text).layout }] };
+  return withPlace(readLogFiles(log, files, options).segment, name, source);
 }
 
 export interface FileLog {
-  readonly name: string;
   /** Oldest first. */
   readonly files: readonly LogFile[];
   /** The files are separate exports, which may share records. */
   readonly mayOverlap?: boolean | undefined;
 }
 
-export function readLogFiles(log: FileLog, store: TextFiles, source: number, options: ReadLogOptions): SourceLog {
-  const { index = new LineIndex(), formats } = options;
-  const read = readInOrder(log, store, source, { ...options, index });
-  if (log.files.some(({ layout }) => layout.container !== undefined))
-    sharedBy(index, formats).memory.characters -= read.characters;
-  return read;
-}
-
-function readInOrder(
+export function readLogFiles(
   log: FileLog,
   store: TextFiles,
-  source: number,
-  { index, formats, runStep = runUnlimited }: ReadLogOptions & { readonly index: LineIndex },
-): SourceLog {
-  const { kinds, memory } = sharedBy(index, formats);
-  const reading = { log, store, runStep, memory, decoder: new LineDecoder(kinds) };
-  const firstRow = index.rows;
+  options: ReadLogOptions,
+): { readonly segment: Segment; readonly index: LineIndex } {
+  const { formats, shared = newShared(), runStep = runUnlimited, index = new LineIndex(), onEnd } = options;
+  const readingOf = ({ kinds, buildDates }: OpenLog): Reading => {
+    const decoder = new LineDecoder(
+      new LineKinds(shapeCacheFor(formats), kinds, shared.descriptions),
+      buildDates,
+      shared.credit,
+    );
+    return { log, store, runStep, shared, decoder };
+  };
+  const open = options.open === undefined ? newOpenLog(index) : resumed(options.open, index);
+  const { reader } = open;
   const isContainer = log.files.some(({ layout }) => layout.container !== undefined);
   const isExport = isContainer || log.files.some(({ layout }) => layout.isLabeled);
-  const reader = new LogReader(source, index, log.name);
   const places: number[] = [];
   const overlap = log.mayOverlap === true ? new OverlapCheck() : undefined;
   const needsSorting = (isComplete: boolean): boolean =>
     overlap?.isFound === true || reader.order.isUnordered(isExport, isComplete);
-  const scanned = scanFiles(reading, {
+  const { parts, characters } = scanFiles(readingOf(open), open, {
     pass: 'first',
     items: () => reader.items,
     isDone: () => needsSorting(false),
@@ -117,13 +130,29 @@ function readInOrder(
       overlap?.add(line.head, file);
       if (isContainer) places.push(place);
     },
+    onEnd: () => {
+      if (!isContainer && overlap === undefined && !needsSorting(true)) onEnd?.(open);
+    },
   });
-  if (!needsSorting(true)) {
-    const stored = { ...scanned, places: isContainer ? Uint32Array.from(places) : undefined };
-    return { name: log.name, isSorted: false, duplicates: 0, ...stored, ...reader.finish() };
-  }
-  index.truncate(firstRow);
-  return readSorted(reading, new LogReader(source, index, log.name));
+  const inOrder = { isSorted: false, duplicates: 0, parts, characters };
+  const sorted = needsSorting(true) ? new LineIndex(reader.lines) : undefined;
+  const sorting = sorted && newOpenLog(sorted);
+  const segment =
+    sorting === undefined
+      ? { ...inOrder, places: isContainer ? Uint32Array.from(places) : undefined, ...reader.finish() }
+      : readSorted(readingOf(sorting), sorting.reader);
+  if (isContainer) shared.keptCharacters -= segment.characters;
+  return { segment, index: sorted ?? index };
+}
+
+function newOpenLog(index: LineIndex): OpenLog {
+  const [reader, buildDates] = [new LogReader(index), new BuildDateFilter()];
+  return { reader, kinds: noLearnedKinds(), buildDates, parts: [], characters: 0 };
+}
+
+function resumed(clone: OpenLog, index: LineIndex): OpenLog {
+  Object.setPrototypeOf(clone.buildDates, BuildDateFilter.prototype);
+  return { ...clone, reader: LogReader.resume(clone.reader, index) };
 }
 
 function runUnlimited(run: () => void): boolean {
@@ -135,7 +164,7 @@ interface Reading {
   readonly log: FileLog;
   readonly store: TextFiles;
   readonly decoder: LineDecoder;
-  readonly memory: Shared['memory'];
+  readonly shared: Shared;
   readonly runStep: NonNullable<ReadLogOptions['runStep']>;
 }
 
@@ -145,77 +174,102 @@ interface Scan {
   /** Asked after each block. */
   readonly isDone: () => boolean;
   readonly visit: (line: DecodedLine, file: LogFile, place: number) => void;
+  /** Called after the last complete line of the last file, if a read can resume there. */
+  readonly onEnd?: () => void;
 }
 
-/** Decodes the lines in file order, and divides each file into spans. */
-function scanFiles(
-  { log, store, decoder, runStep, memory }: Reading,
-  scan: Scan,
-): Pick<SourceLog, 'parts' | 'characters'> {
-  let place = 0;
-  let characters = 0;
+/** Decodes the lines in file order, from the end of `scanned` on, and divides each file into spans. */
+function scanFiles(reading: Reading, scanned: Scanned, scan: Scan): Scanned {
+  const { parts } = scanned;
+  const resumedAt = parts.length - 1;
   let isDone = false;
-  const parts = log.files.map((file, index): LogPart => {
-    const linesBefore = place;
-    const spans = { spanLines: [0], spanOffsets: [0] };
-    const conversion = newConversion();
-    let hasInvalidText = false;
-    // A document has no spans, and the rows of a sorted table are all needed again.
-    const { container } = file.layout;
-    const isCostly = container?.kind === 'document' || (container !== undefined && scan.pass === 'times');
-    let kept: string[][] | undefined = isCostly ? [[]] : undefined;
-    const visit = (line: DecodedLine | undefined): void => {
-      place++;
-      if (line !== undefined) scan.visit(line, file, place);
-    };
-    function* chunksOf(text: TextFile): Generator<string> {
-      for (const chunk of text.chunks) {
-        yield chunk;
-        // The next chunk is requested only after all complete lines were decoded.
-        if (text.resumeOffset === undefined || !conversion.isAtRowEnd) continue;
-        spans.spanLines.push(place - linesBefore);
-        spans.spanOffsets.push(text.resumeOffset);
-        kept?.push([]);
+  for (const [index, file] of reading.log.files.entries()) {
+    const linesBefore = (parts.at(-1)?.linesBefore ?? 0) + (parts.at(-1)?.lines ?? 0);
+    const part: OpenPart = { ...newPart(linesBefore), ...parts[index], ...file };
+    parts[index] = part;
+    if (index >= resumedAt && !isDone) isDone = scanFile(reading, scanned, scan, part, index);
+  }
+  return scanned;
+}
+
+type OpenPart = LogFile & ReturnType<typeof newPart>;
+
+function newPart(linesBefore: number) {
+  const { damagedLine, failedCells, reply } = newConversion();
+  const damage = { damagedLine, failedCells, incompleteness: reply.incompleteness, hasInvalidText: false };
+  return { ...damage, linesBefore, lines: 0, spanLines: [0], spanOffsets: [0] };
+}
+
+/** Returns true if the scan has ended early. */
+function scanFile(reading: Reading, scanned: Scanned, scan: Scan, part: OpenPart, index: number): boolean {
+  const { log, store, decoder, runStep, shared } = reading;
+  const { layout, spanLines, spanOffsets } = part;
+  const conversion = newConversion();
+  const offset = spanOffsets.at(-1) as number;
+  // A document has no spans, and the rows of a sorted table are all needed again.
+  const isCostly = layout.container?.kind === 'document' || (layout.container !== undefined && scan.pass === 'times');
+  let kept: string[][] | undefined = isCostly ? [[]] : undefined;
+  let onEnd = index === log.files.length - 1 ? scan.onEnd : undefined;
+  const visit = (line: DecodedLine | undefined): void => {
+    part.lines++;
+    if (line !== undefined) scan.visit(line, part, part.linesBefore + part.lines);
+  };
+  function* chunksOf(text: TextFile): Generator<string> {
+    // A small file has one chunk, and no offsets.
+    let isAtSpan = text.chunksFrom !== undefined || index > 0;
+    for (const chunk of offset === 0 ? text.chunks : (text.chunksFrom?.(offset) ?? [])) {
+      if (isAtSpan && text.resumeOffset === undefined && (chunk === '' || text.bytesRead >= text.bytes)) {
+        onEnd?.();
+        onEnd = undefined;
       }
+      yield chunk;
+      // The next chunk is requested only after all complete lines were decoded.
+      isAtSpan = text.resumeOffset !== undefined && conversion.isAtRowEnd;
+      if (!isAtSpan) continue;
+      spanLines.push(part.lines);
+      spanOffsets.push(text.resumeOffset as number);
+      kept?.push([]);
     }
-    const readBlocks = (text: TextFile): void => {
-      for (const block of blocksOf(chunksOf(text), file.layout, false, conversion)) {
-        const step = { pass: scan.pass, characters: block.length, items: scan.items(), file: { index, text } };
-        isDone = !runStep(() => decoder.decodeBlock(block, file.layout, visit), step) || scan.isDone();
-        characters += block.length;
-        if (characters > memory.characters) kept = undefined;
-        kept?.at(-1)?.push(block);
-        hasInvalidText ||= block.includes('\ufffd');
-        if (isDone) return;
-      }
-    };
-    if (!isDone) store.read(file.path, readBlocks);
-    const { damagedLine, failedCells, reply } = conversion;
-    const damage = { damagedLine, failedCells, incompleteness: reply.incompleteness, hasInvalidText };
-    const part = { ...file, ...spans, ...damage, linesBefore, lines: place - linesBefore };
-    if (kept !== undefined) keepBlocks(part, kept);
-    return part;
+  }
+  const isDone = store.read(part.path, (text) => {
+    for (const block of blocksOf(chunksOf(text), layout, offset > 0, conversion)) {
+      const step = { pass: scan.pass, characters: block.length, items: scan.items(), file: { index, text } };
+      const isLast = !runStep(() => decoder.decodeBlock(block, layout, visit), step) || scan.isDone();
+      scanned.characters += block.length;
+      if (scanned.characters > shared.keptCharacters) kept = undefined;
+      kept?.at(-1)?.push(block);
+      part.hasInvalidText ||= block.includes('\ufffd');
+      if (isLast) return true;
+    }
+    return false;
   });
-  return { parts, characters };
+  const { damagedLine, failedCells, reply } = conversion;
+  Object.assign(part, { damagedLine, failedCells, incompleteness: reply.incompleteness });
+  if (kept !== undefined) keepBlocks(part, kept);
+  return isDone;
 }
 
 const LINES_PER_STEP = 250;
 /** The time of a line takes as much memory as this share of an event. */
 const ITEMS_PER_TIME = 1 / 32;
 
-function readSorted(reading: Reading, reader: LogReader): SourceLog {
+function readSorted(reading: Reading, reader: LogReader): Segment {
   const { log, store, decoder, runStep } = reading;
   const order = new TimeOrder();
   decoder.needs = log.mayOverlap === true ? 'envelope' : 'time';
-  const scanned = scanFiles(reading, {
-    pass: 'times',
-    items: () => order.lines * ITEMS_PER_TIME,
-    isDone: () => order.lines >= ROWS_MAX,
-    visit: (line, file, place) => {
-      order.add(line.head, place);
-      if (log.mayOverlap === true) order.addIdentity(line, file);
+  const scanned = scanFiles(
+    reading,
+    { parts: [], characters: 0 },
+    {
+      pass: 'times',
+      items: () => order.lines * ITEMS_PER_TIME,
+      isDone: () => order.lines >= ROWS_MAX,
+      visit: (line, file, place) => {
+        order.add(line.head, place);
+        if (log.mayOverlap === true) order.addIdentity(line, file);
+      },
     },
-  });
+  );
   decoder.needs = 'line';
   const stored = { ...scanned, places: order.sort() };
   const { length } = stored.places;
@@ -231,7 +285,7 @@ function readSorted(reading: Reading, reader: LogReader): SourceLog {
     return true;
   };
   for (let from = 0; from < length && readBatch(from);) from += batchSize;
-  return { name: log.name, isSorted: true, duplicates: order.lines - length, ...stored, ...reader.finish() };
+  return { isSorted: true, duplicates: order.lines - length, ...stored, ...reader.finish() };
 }
 
 /** Consecutive lines with one layout form a block, which is cheaper to decode than each line. */

@@ -12,7 +12,7 @@ import type { ReadStep } from './read-log.ts';
 /**
  * Maximum number of events and names across all logs. Each takes about 1 kB by the end of the analysis.
  */
-const ITEMS_MAX = 400_000;
+export const ITEMS_MAX = 400_000;
 const CHARACTERS_PER_STEP = 64;
 /** The time that the analysis takes per item, measured on large logs of elections. */
 const ANALYSIS_MS = 0.06;
@@ -30,13 +30,12 @@ export class ReadingLimits {
   private readonly startShare: number;
   private source = 0;
   private earlierItems = 0;
-  private items = 0;
   private sortStartShare = 0;
 
   /** `sizes` are the bytes of each log, in reading order. */
-  constructor(budget: Budget, sizes: readonly number[]) {
+  constructor(budget: Budget, sizes: readonly number[], startShare: number) {
     this.budget = budget;
-    this.startShare = Math.min(READING_SHARE, budget.time?.share ?? 0);
+    this.startShare = Math.min(READING_SHARE, startShare);
     const total = Math.max(
       1,
       sizes.reduce((sum, size) => sum + size, 0),
@@ -51,15 +50,15 @@ export class ReadingLimits {
     });
   }
 
-  startLog(source: number): void {
+  /** `earlierItems` are those that the other logs hold. */
+  startLog(source: number, earlierItems: number): void {
     this.source = source;
-    this.earlierItems += this.items;
-    this.items = 0;
+    this.earlierItems = earlierItems;
   }
 
-  /** Records how many items the current log holds so far. */
-  setItems(count: number): void {
-    this.items = count;
+  /** Whether a read of the current log that holds this many items stays within its memory. */
+  allows(items: number): boolean {
+    return this.earlierItems + items <= ITEMS_MAX * (this.shares[this.source] ?? 1);
   }
 
   get isExhausted(): boolean {
@@ -67,10 +66,10 @@ export class ReadingLimits {
   }
 
   /** Returns the limit that prevents this step, if any. The first step of a pass may exceed the log's share. */
-  limitBefore({ characters, pass }: ReadStep, isFirst: boolean): Limit | undefined {
+  limitBefore({ characters, pass, items: own }: ReadStep, isFirst: boolean): Limit | undefined {
     if (!this.budget.spend(Math.ceil(characters / CHARACTERS_PER_STEP))) return 'time limit';
     const share = isFirst ? 1 : (this.shares[this.source] ?? 1);
-    const items = this.earlierItems + this.items;
+    const items = this.earlierItems + own;
     if (items > ITEMS_MAX * share) return 'memory limit';
     const { limitMs, share: elapsedShare } = this.budget.time ?? { limitMs: Number.POSITIVE_INFINITY, share: 0 };
     const allowedShare = this.startShare + (READING_SHARE - this.startShare) * share;

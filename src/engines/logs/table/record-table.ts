@@ -4,7 +4,7 @@ import { isPartialFile, weightOfFile } from '../../../kernel/telemetry.ts';
 import { fileLocationOf } from '../input/log-parts.ts';
 import { lastAtMost } from '../model/binary-search.ts';
 import type { CitedLine } from '../model/event.ts';
-import { isInPeriod, type Period } from '../model/period.ts';
+import { isInPeriod, overlapsPeriod, type Period } from '../model/period.ts';
 import type { Span } from '../model/time-index.ts';
 import type { Level } from '../syntax/level.ts';
 import { severityOf } from '../syntax/level.ts';
@@ -12,24 +12,24 @@ import { findEchoedStatuses } from './echoed-statuses.ts';
 import {
   CONTINUES,
   type Endpoint,
-  type IndexPage,
+  isSampled,
   type LineTable,
   PAGE_ROWS,
-  pageOf,
   STATUS_BITS,
+  STATUS_MASK,
   TEMPLATE_SHIFT,
   WRITER_MASK,
 } from './line-index.ts';
 import { type LineTemplate, type Message, templatesByTable } from './message-groups.ts';
 import {
-  correctedMs,
-  type IndexedRows,
-  type IndexedWriter,
-  type RowRange,
-  rowRangesOf,
-  scanRows,
-  UNDATED,
-} from './scan-rows.ts';
+  type Activity,
+  BLOCK_ROWS,
+  divideIntoBlocks,
+  type RowBlock,
+  type TableLog,
+  type TableParts,
+} from './row-blocks.ts';
+import { correctedMs, type IndexedWriter, rowRangesOf, scanRows, UNDATED } from './scan-rows.ts';
 import { servicesOf } from './service.ts';
 import type { SourceLog } from './source-log.ts';
 import type { Incident } from './timeline/incident.ts';
@@ -59,14 +59,15 @@ export interface RecordView {
   route: string;
 }
 
-interface IndexedLog extends RowRange, IndexedRows {
-  readonly source: number;
-  /** The number of rows in the earlier logs. */
-  readonly rowsBefore: number;
-  readonly templates: readonly LineTemplate[];
-  readonly endpoints: readonly Endpoint[];
-  /** By endpoint; -1 if it names no service. */
-  readonly services: readonly number[];
+/** A scan visits the rows that meet all conditions. Testing one costs a few percent of visiting it. */
+export interface Selection {
+  readonly period?: Period | undefined;
+  readonly nodes?: ((node: number) => boolean) | undefined;
+  readonly templates?: ((template: LineTemplate) => boolean) | undefined;
+  /** Selects the rows of a record with several lines, whatever their templates are. */
+  readonly withJoined?: boolean;
+  /** Selects an even sample of the traces instead, whatever their templates are. */
+  readonly traceStride?: number;
 }
 
 export class RecordTable {
@@ -80,8 +81,12 @@ export class RecordTable {
   /** The largest number of records for which one stands; 1 unless a file is a sample. */
   readonly weightMax: number;
   private readonly weights: ReadonlyMap<string, number>;
-  private readonly logs: readonly IndexedLog[];
-  private readonly echoes: ReadonlySet<number> = new Set();
+  readonly blocks: readonly RowBlock[];
+  /** By node. */
+  readonly activities: readonly Activity[];
+  /** The positions of the records whose status another record has too. It counts there. */
+  readonly echoes: ReadonlySet<number> = new Set();
+  private readonly logs: readonly TableLog[];
 
   constructor(incident: Incident) {
     this.incident = incident;
@@ -105,9 +110,11 @@ export class RecordTable {
     this.spanOfService = spans;
     const tables = new Map(
       [...templatesByTable(incident)].map(([table, templates]) => {
-        const { buffers, endpoints } = table;
-        const services = endpoints.map(({ service }) => (service === '' ? -1 : numberOf(service)));
-        return [table, { pages: buffers.map(pageOf), levels: table.templates.levels, templates, endpoints, services }];
+        const { pages, endpoints } = table;
+        const services = Int32Array.from(endpoints, ({ service }) => (service === '' ? -1 : numberOf(service)));
+        const isBlank = Uint8Array.from(templates, ({ role }) => Number(role === 'blank'));
+        const hasRoute = Uint8Array.from(endpoints, ({ route }) => Number(route !== ''));
+        return [table, { pages, levels: table.templates.levels, templates, endpoints, services, isBlank, hasRoute }];
       }),
     );
     let rows = 0;
@@ -115,12 +122,15 @@ export class RecordTable {
       const table = tables.get(incident.logs[source]?.rows.table as LineTable);
       if (table === undefined || range.until === range.from || range.writers.some(({ node }) => node < 0)) return [];
       rows += range.until - range.from;
-      return [{ ...range, ...table, source, rowsBefore: rows - (range.until - range.from) }];
+      return [{ ...range, table, source, rowsBefore: rows - (range.until - range.from) }];
     });
     this.lines = rows;
+    const { blocks, activities } = divideIntoBlocks(this.logs, incident.writers.length);
+    this.blocks = blocks;
+    this.activities = activities;
     const failures = [...tables.values()].flatMap(({ templates }) => templates.filter(({ failure }) => failure > 0));
     if (new Set(failures.map(({ levelName }) => severityOf(levelName) >= 2)).size > 1)
-      this.echoes = findEchoedStatuses((visit) => this.scan(visit));
+      this.echoes = findEchoedStatuses((visit) => this.scan(visit, { templates: mayHaveFailed }));
   }
 
   get hasRequests(): boolean {
@@ -132,31 +142,74 @@ export class RecordTable {
   }
 
   /** Visits the lines log by log, and not in time order. */
-  scan(visit: (record: RecordView) => void, period?: Period): void {
-    const { serviceOfNode } = this;
+  scan(visit: (record: RecordView) => void, selection: Selection = {}): void {
+    const { period, nodes, templates = () => true } = selection;
     const view = {
       position: 0,
-      timeMs: 0,
+      timeMs: Number.NaN,
       node: 0,
       service: 0,
       message: undefined,
-      template: this.logs[0]?.templates[0],
+      template: this.logs[0]?.table.templates[0],
       isContinuation: false,
       level: 0,
       status: 0,
       trace: 0,
-      durationMs: -1,
-      bareDuration: 0,
+      durationMs: Number.NaN,
+      bareDuration: Number.NaN,
       route: '',
     } as RecordView;
-    for (const log of this.logs) scanLog(log, serviceOfNode, this.echoes, view, visit, period);
+    const places = new Uint16Array(BLOCK_ROWS);
+    const masks = new Map<TableParts, Uint8Array>();
+    let [log, isSelected]: [TableLog?, boolean?] = [];
+    for (const block of this.blocks) {
+      if (block.log !== log)
+        [log, isSelected] = [block.log, nodes === undefined || block.log.writers.some(({ node }) => nodes(node))];
+      if (!isSelected || !mayOverlap(block, period)) continue;
+      if (!masks.has(log.table))
+        masks.set(
+          log.table,
+          Uint8Array.from(log.table.templates, (each) => Number(templates(each))),
+        );
+      const count = selectRows(block, masks.get(log.table) as Uint8Array, selection, places);
+      for (let each = 0; each < count; each++)
+        if (this.read(block, places[each] as number, selection, view)) visit(view);
+    }
+  }
+
+  /** Returns false if the row is outside the period or the nodes. */
+  private read({ log, page, origin }: RowBlock, at: number, { period, nodes }: Selection, view: RecordView): boolean {
+    const { levels, templates, endpoints, services } = log.table;
+    const kind = page.kinds[at] as number;
+    const writer = log.writers[kind & WRITER_MASK] as IndexedWriter;
+    const timeMs = correctedMs(page.times[at] as number, writer);
+    if (period !== undefined && (timeMs === UNDATED || !isInPeriod(period, timeMs))) return false;
+    const request = page.requests[at] as number;
+    const named = services[request >>> STATUS_BITS] as number;
+    const status = request & STATUS_MASK;
+    const duration = page.durations[at] as number;
+    const template = templates[kind >>> TEMPLATE_SHIFT] as LineTemplate;
+    view.position = origin + at;
+    view.timeMs = timeMs;
+    view.node = writer.node;
+    view.service = named < 0 ? (this.serviceOfNode[writer.node] as number) : named;
+    view.isContinuation = (kind & CONTINUES) !== 0;
+    view.status = status >= 400 && this.echoes.has(origin + at) ? 0 : status;
+    view.template = template;
+    view.message = template.message;
+    view.level = levels[kind >>> TEMPLATE_SHIFT] as Level;
+    view.trace = (page.traces[at] as number) | 0;
+    view.durationMs = duration - 1;
+    view.bareDuration = duration < 0 ? -duration : 0;
+    view.route = (endpoints[request >>> STATUS_BITS] as Endpoint).route;
+    return nodes === undefined || log.writers.length === 1 || nodes(writer.node);
   }
 
   lineAt(position: number): CitedLine {
-    const log = this.logs[lastAtMost(this.logs, ({ rowsBefore }) => rowsBefore, position)] as IndexedLog;
+    const log = this.logs[lastAtMost(this.logs, ({ rowsBefore }) => rowsBefore, position)] as TableLog;
     const line = { source: log.source, line: position - log.rowsBefore + 1, node: 0, timeMs: 0 };
     const from = log.from + line.line - 1;
-    scanRows(log, { from, until: from + 1, writers: log.writers }, {}, (_row, timeMs, _template, node) => {
+    scanRows(log.table, { from, until: from + 1, writers: log.writers }, {}, (_row, timeMs, _template, node) => {
       line.node = node;
       line.timeMs = timeMs === UNDATED ? UNDATED_MS : timeMs;
     });
@@ -180,7 +233,7 @@ export class RecordTable {
   hasTrace({ source, line }: CitedLine): boolean {
     const log = this.logs.find((each) => each.source === source);
     const row = (log?.from ?? 0) + line - 1;
-    return (log?.pages[Math.floor(row / PAGE_ROWS)]?.traces[row % PAGE_ROWS] ?? 0) !== 0;
+    return (log?.table.pages[Math.floor(row / PAGE_ROWS)]?.traces[row % PAGE_ROWS] ?? 0) !== 0;
   }
 
   serviceNameOf(node: number): string {
@@ -188,43 +241,32 @@ export class RecordTable {
   }
 }
 
-/** Every measurement passes each row through this loop, so it does not use `scanRows` and its second call per row. */
-function scanLog(
-  { pages, levels, templates, endpoints, services, rowsBefore, from, until, writers }: IndexedLog,
-  serviceOfNode: readonly number[],
-  echoes: ReadonlySet<number>,
-  view: RecordView,
-  visit: (record: RecordView) => void,
-  period: Period | undefined,
-): void {
-  for (let row = from; row < until;) {
-    const { times, kinds, requests, traces, durations } = pages[Math.floor(row / PAGE_ROWS)] as IndexPage;
-    const pageEnd = Math.min(until, row - (row % PAGE_ROWS) + PAGE_ROWS);
-    for (; row < pageEnd; row++) {
-      const at = row & (PAGE_ROWS - 1);
-      const kind = kinds[at] as number;
-      const writer = writers[kind & WRITER_MASK] as IndexedWriter;
-      const timeMs = correctedMs(times[at] as number, writer);
-      if (period !== undefined && (timeMs === UNDATED || !isInPeriod(period, timeMs))) continue;
-      const request = requests[at] as number;
-      const endpoint = request >>> STATUS_BITS;
-      const named = services[endpoint] as number;
-      const duration = durations[at] as number;
-      view.position = rowsBefore + row - from;
-      view.timeMs = timeMs;
-      view.node = writer.node;
-      view.service = named < 0 ? (serviceOfNode[writer.node] as number) : named;
-      view.isContinuation = (kind & CONTINUES) !== 0;
-      view.status = request & ((1 << STATUS_BITS) - 1);
-      if (view.status >= 400 && echoes.has(view.position)) view.status = 0;
-      view.template = templates[kind >>> TEMPLATE_SHIFT] as LineTemplate;
-      view.message = view.template.message;
-      view.level = levels[kind >>> TEMPLATE_SHIFT] as Level;
-      view.trace = (traces[at] as number) | 0;
-      view.durationMs = duration - 1;
-      view.bareDuration = duration < 0 ? -duration : 0;
-      view.route = (endpoints[endpoint] as Endpoint).route;
-      visit(view);
-    }
+/** The lines beyond the limit on templates may have any status. */
+export function mayHaveFailed({ failure, isOverflow }: LineTemplate): boolean {
+  return failure > 0 || isOverflow;
+}
+
+export function mayOverlap(block: RowBlock, period: Period | undefined): boolean {
+  return period === undefined || (block.fromMs <= block.untilMs && overlapsPeriod(period, block));
+}
+
+/** Writes the places of the selected rows into `places`, and returns their number. */
+function selectRows(
+  block: RowBlock,
+  mask: Uint8Array,
+  { withJoined, traceStride = 0 }: Selection,
+  places: Uint16Array,
+): number {
+  const { page, from, until } = block;
+  const { kinds, traces } = page;
+  const joined = withJoined === true ? block.joined : undefined;
+  let count = 0;
+  if (traceStride > 0) {
+    for (let at = from; at < until; at++) if (isSampled(traces[at] as number, traceStride)) places[count++] = at;
+    return count;
   }
+  for (let at = from; at < until; at++)
+    if (mask[(kinds[at] as number) >>> TEMPLATE_SHIFT] === 1 || (joined !== undefined && joined[at - from] === 1))
+      places[count++] = at;
+  return count;
 }

@@ -96,7 +96,7 @@ export function scanRows(
 /** A longer record loses its further lines. */
 export const RECORD_LINES_MAX = 2000;
 /** Other writers may interleave this many lines with those of a record. */
-const INTERLEAVED_LINES_MAX = 2000;
+export const INTERLEAVED_LINES_MAX = 2000;
 
 export function isContinuation(pages: readonly IndexPage[], row: number): boolean {
   return (kindAt(pages, row) & CONTINUES) !== 0;

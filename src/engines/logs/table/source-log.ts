@@ -1,13 +1,19 @@
 /** The result of reading one log. */
 
+import { stemOf } from '../input/log-origins.ts';
 import type { StoredLog } from '../input/log-parts.ts';
 import type { LogEvent } from '../model/event.ts';
-import { ROLES, type Role } from '../syntax/field-names.ts';
+import { nameOf, ROLES, type Role } from '../syntax/field-names.ts';
 import type { LineTable } from './line-index.ts';
+import { servicesOf } from './service.ts';
 import type { NodeClock } from './timeline/node-clock.ts';
 
-export interface SourceLog extends LogContent, StoredLog {
+export interface SourceLog extends Segment {
   readonly name: string;
+}
+
+/** Depends only on the content of the log's files, and on the settings of the call. */
+export interface Segment extends LogContent, StoredLog {
   /** Whether the lines were not in time order. */
   readonly isSorted: boolean;
   /** The lines that were dropped because another export has them too. */
@@ -68,5 +74,21 @@ export function mergeOrigins(logs: readonly SourceLog[]): SourceLog['origins'] {
     ROLES.map((role) => [role, new Set(logs.flatMap(({ origins }) => [...(origins.get(role) ?? [])]))] as const).filter(
       ([, fields]) => fields.size > 0,
     ),
+  );
+}
+
+/** Gives a segment its name, and its number among the logs of a call. */
+export function withPlace(segment: Segment, name: string, source: number): SourceLog {
+  const { origins, writers, events } = segment;
+  const isOneService = [...(origins.get('source') ?? [])].some((key) => nameOf(key, 'source')?.includes('instance'));
+  for (const event of events) (event as { source: number }).source = source;
+  return { ...segment, name, writers: isOneService ? asInstancesOf(stemOf(name), writers) : writers };
+}
+
+/** The ids of instances name no service, unless they have the form of a replica's name. */
+function asInstancesOf(service: string, writers: readonly LogWriter[]): readonly LogWriter[] {
+  const derived = servicesOf(writers.map(({ name }) => name));
+  return writers.map((writer, at) =>
+    writer.service === '' && derived[at] === writer.name && writers.length > 1 ? { ...writer, service } : writer,
   );
 }

@@ -83,8 +83,8 @@ const countCalls = defineTool({
   output: z.object({ summary: z.string().describe('Summary.') }),
   examples: [],
   run: (_input, { cache }) => {
-    const value = Number(cache?.get('calls')?.value ?? 0) + 1;
-    cache?.set('calls', { value, buffers: [] });
+    const value = Number(cache?.read('calls')?.value ?? 0) + 1;
+    cache?.write('calls', value, []);
     return { answer: { outcome: `call ${value}` } };
   },
 });

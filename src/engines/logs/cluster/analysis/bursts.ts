@@ -51,11 +51,11 @@ const PAUSE_MIN_MS = 3000;
 /** Positions in the lines of a message; the second is excluded. */
 type Run = [from: number, until: number];
 
-export function findBursts(table: RecordTable): readonly Burst[] {
+export function findBursts(table: RecordTable, isMember: (node: number) => boolean): readonly Burst[] {
   const { incident } = table;
   const { period, untilMs: endMs = 0 } = incident;
   const isWhole = !isExcerpt(incident);
-  const bursts = collectMessages(table).flatMap((lines) => {
+  const bursts = collectMessages(table, isMember).flatMap((lines) => {
     const { count } = lines.message;
     const hasRoutine = isWhole || (lines.message.level === 0 && count >= PAUSE_LINES_MIN);
     const threshold = hasRoutine ? surgeThreshold(lines) : undefined;

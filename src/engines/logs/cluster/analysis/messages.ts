@@ -17,8 +17,8 @@ export interface MessageLines extends Span {
 }
 
 /** The span of each result is that of the services that log the message, so that it does not depend on their pods. */
-export function collectMessages(table: RecordTable): readonly MessageLines[] {
-  return [...sortLines(table, recordScanner(table))].map(([message, { count, nodes, timeAt, lineAt }]) => {
+export function collectMessages(table: RecordTable, isMember: (node: number) => boolean): readonly MessageLines[] {
+  return [...sortLines(table, recordScanner(table, isMember))].map(([message, { count, nodes, timeAt, lineAt }]) => {
     message.count = count;
     for (const node of nodes) message.nodes.add(node);
     const services = [...new Set(nodes.map((node) => table.serviceOfNode[node] as number))];
@@ -32,7 +32,7 @@ export function collectMessages(table: RecordTable): readonly MessageLines[] {
 }
 
 /** Visits each record once. A record with a stack trace has a message of its own for each last cause. */
-function recordScanner(table: RecordTable): (visit: Visit<Message>) => void {
+function recordScanner(table: RecordTable, nodes: (node: number) => boolean): (visit: Visit<Message>) => void {
   const joined = new Map<Message, Map<Message, Message>>();
   const withCause = (message: Message, cause: Message): Message => {
     const byCause = joined.get(message) ?? new Map<Message, Message>();
@@ -53,20 +53,23 @@ function recordScanner(table: RecordTable): (visit: Visit<Message>) => void {
     const flush = (): void => {
       if (head !== undefined) visit(cause === undefined ? head : withCause(head, cause), row, headMs, headNode);
     };
-    table.scan(({ message, position, timeMs, node, isContinuation }) => {
-      if (isContinuation && head !== undefined) {
-        if (message === undefined) return;
-        if (message.level < 2) visit(message, position, timeMs, node);
-        else if (isException(message.text)) cause = message;
-      } else if (!isContinuation || message === undefined || message.level < 2 || isException(message.text)) {
-        flush();
-        head = message;
-        cause = undefined;
-        row = position;
-        headMs = timeMs;
-        headNode = node;
-      }
-    });
+    table.scan(
+      ({ message, position, timeMs, node, isContinuation }) => {
+        if (isContinuation && head !== undefined) {
+          if (message === undefined) return;
+          if (message.level < 2) visit(message, position, timeMs, node);
+          else if (isException(message.text)) cause = message;
+        } else if (!isContinuation || message === undefined || message.level < 2 || isException(message.text)) {
+          flush();
+          head = message;
+          cause = undefined;
+          row = position;
+          headMs = timeMs;
+          headNode = node;
+        }
+      },
+      { nodes },
+    );
     flush();
   };
 }

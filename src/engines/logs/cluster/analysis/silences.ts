@@ -5,7 +5,6 @@
 import { countWhile } from '../../model/binary-search.ts';
 import { SILENCE_MIN_MS } from '../../model/thresholds.ts';
 import type { Span } from '../../model/time-index.ts';
-import { pageOf } from '../../table/line-index.ts';
 import { type RowRange, rowRangesOf, scanRows, UNDATED } from '../../table/scan-rows.ts';
 import type { LogWriter, SourceLog } from '../../table/source-log.ts';
 import type { Incident } from '../../table/timeline/incident.ts';
@@ -74,12 +73,12 @@ function readSilences({ writers, logs, meter }: Incident, ranges: readonly RowRa
     source,
   }));
   const [first = [], ...others] = showingActivity(sources).map(({ source }) => {
-    const { buffers, templates } = (logs[source] as SourceLog).rows.table;
+    const { pages, templates } = (logs[source] as SourceLog).rows.table;
     const range = ranges[source] as RowRange;
     meter(Math.ceil((range.until - range.from) / ROWS_PER_STEP));
     const silences: Span[] = [];
     let lastMs = Number.NEGATIVE_INFINITY;
-    const index = { pages: buffers.map(pageOf), levels: templates.levels };
+    const index = { pages, levels: templates.levels };
     scanRows(index, range, { nodes: new Set([node]) }, (_, timeMs) => {
       if (timeMs === UNDATED) return;
       if (timeMs - lastMs >= SILENCE_MIN_MS) silences.push({ fromMs: lastMs, untilMs: timeMs });

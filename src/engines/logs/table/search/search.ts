@@ -150,7 +150,7 @@ export class Search {
 /** Returns a function that converts a place to its row, or to -1 for the padding of a container. */
 function rowFinderOf({ firstRow, places, parts }: IndexedLog): (place: number) => number {
   if (places === undefined) return (place) => firstRow + place - 1;
-  const rows = new Int32Array(1 + parts.reduce((sum, { lines }) => sum + lines, 0)).fill(-1);
+  const rows = new Float64Array(1 + parts.reduce((sum, { lines }) => sum + lines, 0)).fill(-1);
   for (const [index, place] of places.entries()) rows[place] = firstRow + index;
   return (place) => rows[place] ?? -1;
 }

@@ -2,8 +2,8 @@
  * Infers the time zone of a log that states none from the traces that it shares with other logs. The lines of one trace
  * are seconds apart, so a difference of whole quarter hours in most traces is a zone.
  */
-import { type IndexPage, PAGE_ROWS, pageOf } from '../line-index.ts';
-import { type RowSource, rowRangesOf, scanRows } from '../scan-rows.ts';
+import { type IndexPage, isSampled, PAGE_ROWS, WRITER_MASK } from '../line-index.ts';
+import { correctedMs, type IndexedWriter, type RowSource, rowRangesOf } from '../scan-rows.ts';
 
 export interface TraceZone {
   readonly zoneMs: number;
@@ -15,7 +15,6 @@ const ZONE_MAX_MS = 26 * 3_600_000;
 const TRACE_SPAN_MS = 120_000;
 const TRACES_MIN = 3;
 const AGREEING_SHARE = 0.8;
-/** The traces are sampled by their hash, so that all logs keep the same ones. */
 const SAMPLED_TRACES = 20_000;
 
 /** By node. If no log states a zone, the one with the most traces counts as UTC. */
@@ -31,11 +30,10 @@ export function zonesByTraces(source: RowSource): ReadonlyMap<number, TraceZone>
   for (const [index, range] of rowRangesOf(source).entries()) {
     const log = logs[index];
     if (log === undefined || log.traced === 0) continue;
-    const pages = log.rows.table.buffers.map(pageOf);
-    scanRows({ pages, levels: [] }, range, {}, (row, timeMs, _template, node) => {
-      const trace = (pages[Math.floor(row / PAGE_ROWS)] as IndexPage).traces[row % PAGE_ROWS] as number;
-      if (trace !== 0 && trace % stride === 0) times[node]?.set(trace, timeMs);
-    });
+    for (let row = range.from; row < range.until; row += PAGE_ROWS) {
+      const page = log.rows.table.pages[row / PAGE_ROWS] as IndexPage;
+      addTimes(page, Math.min(PAGE_ROWS, range.until - row), range.writers, stride, times);
+    }
   }
   const nodes = [...writers.keys()].filter((node) => (times[node]?.size ?? 0) > 0);
   nodes.sort((a, b) => Number(hasZone[b]) - Number(hasZone[a]) || (times[b]?.size ?? 0) - (times[a]?.size ?? 0));
@@ -55,6 +53,21 @@ export function zonesByTraces(source: RowSource): ReadonlyMap<number, TraceZone>
     for (const [trace, ms] of own) if (!known.has(trace)) known.set(trace, { node, ms: ms - (zone?.zoneMs ?? 0) });
   }
   return zones;
+}
+
+function addTimes(
+  page: IndexPage,
+  rows: number,
+  writers: readonly IndexedWriter[],
+  stride: number,
+  byNode: readonly Map<number, number>[],
+): void {
+  const { traces, kinds, times } = page;
+  for (let at = 0; at < rows; at++) {
+    if (!isSampled(traces[at] as number, stride)) continue;
+    const writer = writers[(kinds[at] as number) & WRITER_MASK] as IndexedWriter;
+    byNode[writer.node]?.set(traces[at] as number, correctedMs(times[at] as number, writer));
+  }
 }
 
 function zoneOf(differencesMs: readonly number[]): TraceZone | undefined {
