@@ -37,6 +37,7 @@ import { histories } from './histories.ts';
 import { knownBugChecks } from './known-bug-checks.ts';
 import { knownBugs } from './known-bugs.ts';
 import { largestCalls } from './largest-calls.ts';
+import { logMemo } from './log-memo.ts';
 import { logShapes } from './log-shapes.ts';
 import { logs } from './logs.ts';
 import { modelChecking } from './model-checking.ts';
@@ -92,6 +93,7 @@ const TOPICS: readonly Topic[] = [
   logs,
   logShapes,
   fleetLogs,
+  logMemo,
   signals,
   outages,
   startUp,

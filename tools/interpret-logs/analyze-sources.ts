@@ -18,7 +18,7 @@ import { periodOf } from './period.ts';
 import type { LogRequest } from './schema.ts';
 
 /** Share of the time limit for the analysis. The rest is reserved for the fallback and for quoting lines. */
-const ANALYSIS_SHARE = 0.85;
+export const ANALYSIS_SHARE = 0.85;
 /** Up to this many events in total take only milliseconds, so they are analyzed regardless of the remaining time. */
 const FALLBACK_EVENTS = 1000;
 

@@ -16,7 +16,7 @@ import { text as textOfStream } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { builtProgram } from '../../scripts/build/testdata/built-program.ts';
 import { LOG_PRODUCTS } from '../../src/catalog/products/log-formats.ts';
 import type { LogContext } from '../../src/engines/logs/input/log-call.ts';
@@ -179,5 +179,21 @@ test('a read that is killed at any moment, or runs beside another, leaves the ne
       expected,
       expected,
     ]);
+  }
+});
+
+test('the same call gets its stored report, until a file changes', async () => {
+  const paths = [write({ ...FILLER, 'a.log': linesOf(createLineWriters(createPrng(8)).nginx!, 900) })];
+  const cache = createCallCache(join(root, 'reports'));
+  const reads = vi.spyOn(cache, 'read');
+  const request = { paths, include: ['timeline_svg'] };
+  for (const added of ['', '2027-01-01T00:00:00Z ERROR out of memory\n']) {
+    appendFileSync(join(root, ...paths, 'filler.log'), added);
+    // A file that has just changed has no version.
+    await sleep(2100);
+    const expected = await call(request);
+    expect(await call(request, { cache })).toEqual(expected);
+    reads.mockClear();
+    expect([await call(request, { cache }), reads.mock.calls.length]).toEqual([expected, 1]);
   }
 });

@@ -1,7 +1,6 @@
 import { productIds } from '../../src/catalog/products/catalog.ts';
 import { LOG_PRODUCTS } from '../../src/catalog/products/log-formats.ts';
 import { withArchives } from '../../src/engines/logs/input/archived-files.ts';
-import { readSourcesInThreads } from '../../src/engines/logs/table/log-sources.ts';
 import { type ReadTask, readInThread } from '../../src/engines/logs/table/read-ahead.ts';
 import { isBrief } from '../../src/runtime/registry/brief-result.ts';
 import { defineTool } from '../../src/runtime/registry/define-tool.ts';
@@ -10,12 +9,12 @@ import { runSql, type SqlRequest } from '../../src/runtime/sql/select.ts';
 import { briefDiagnosis } from './brief-diagnosis.ts';
 import { withFetchNotes } from './fetch-notes.ts';
 import { fetchScope, findSavedFetches } from './fetched-input.ts';
-import { handleInterpretLogs } from './handler.ts';
 import { ignoredArguments } from './input-notes.ts';
 import { answerQuery } from './query/answer-query.ts';
 import { briefQueryResult } from './query/query-report.ts';
 import { logReportSchema, logRequestSchema } from './schema.ts';
 import { answerSql } from './sql/answer-sql.ts';
+import { reportOf } from './stored-results.ts';
 
 export const interpretLogs = defineTool({
   name: 'interpret_logs',
@@ -102,12 +101,7 @@ export const interpretLogs = defineTool({
     if (query === undefined) {
       const given = context.providedArguments?.includes('response_format') === true ? request : {};
       const format = isBrief(given, context.showPage !== undefined) ? 'brief' : request.response_format;
-      return handleInterpretLogs(
-        { ...input, response_format: format },
-        reading,
-        fetches,
-        await readSourcesInThreads(input, reading),
-      );
+      return reportOf({ ...input, response_format: format }, reading, fetches);
     }
     const { sql } = query;
     const report =

@@ -9,9 +9,8 @@ import { createTextFiles } from '../../runtime/files/text-files.ts';
 import type { OwnedWarmStore } from '../../runtime/programs/warm-store.ts';
 import type { ResultForm } from '../../runtime/registry/call-tool.ts';
 import { createSources, type SourcesOptions } from '../../runtime/sources/telemetry-sources.ts';
-import { createCallCache } from '../../runtime/store/call-cache.ts';
+import { userCache } from '../../runtime/store/call-cache.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
-import { cacheDirectory } from '../../runtime/store/state-directory.ts';
 import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import { createThreadedParts } from '../../runtime/threads/parts.ts';
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
@@ -44,7 +43,7 @@ export function createCommandExecutor(options: CommandExecutorOptions): ToolExec
     sources: createSources(sources),
     checkpoints: createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now }),
     files: createTextFiles(fileRoots, scope.directory),
-    cache: createCallCache(cacheDirectory(runDirectory)),
+    cache: userCache(runDirectory),
     nowMs: () => performance.now(),
     runParts: createThreadedParts({ script, runDirectory, fileRoots: workingRoots }),
     threads,

@@ -14,10 +14,10 @@ import { createPrograms } from '../../runtime/programs/programs.ts';
 import type { ToolResult } from '../../runtime/registry/define-tool.ts';
 import { type AnyTool, createRegistry } from '../../runtime/registry/tool-registry.ts';
 import { createSources } from '../../runtime/sources/telemetry-sources.ts';
-import { createCallCache } from '../../runtime/store/call-cache.ts';
+import { userCache } from '../../runtime/store/call-cache.ts';
 import { createFileCheckpointStore } from '../../runtime/store/checkpoint-store.ts';
 import { createFileRunStore } from '../../runtime/store/run-store.ts';
-import { cacheDirectory, runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
+import { runDirectory, stateDirectory } from '../../runtime/store/state-directory.ts';
 import { createInProcessExecutor } from '../../runtime/threads/in-process-executor.ts';
 import type { ToolExecutor } from '../../runtime/threads/tool-executor.ts';
 import { findTool } from '../bin/find-tool.ts';
@@ -83,7 +83,7 @@ function createExecutor(tool: AnyTool, cwd: string): ToolExecutor {
     registry: createRegistry([tool]),
     runs: createFileRunStore(store),
     checkpoints: createFileCheckpointStore(store),
-    cache: createCallCache(cacheDirectory(store.directory)),
+    cache: userCache(store.directory),
     files: createUnrestrictedFiles(cwd),
     sources: createSources({ file: process.env.QUORATE_SOURCES, stateDirectory: stateDirectory(process.env) }),
     threads: { script: threadScript(), fileRoots: 'all', workingDirectory: cwd },

@@ -1,7 +1,8 @@
 /**
  * Runs a caller's query on a database file. SQLite's WebAssembly build has no interrupt and no authorizer, so the query
  * runs in a thread that can be terminated, and as the body of a view. A view can hold nothing but one SELECT, which
- * cannot write, attach a database or name a file.
+ * cannot write, attach a database or name a file. `node:sqlite` has an authorizer, but no limit on memory, and a thread
+ * cannot be terminated during one of its queries.
  */
 import type { Database, SQLiteValue } from 'node-sqlite3-wasm';
 import type { Threads } from '../../kernel/call-services.ts';
@@ -36,8 +37,9 @@ interface CheckRequest {
   readonly sql: string;
 }
 
-/** `columns` are those of the first table that the query reads. */
-type CheckOutcome = { readonly columns: readonly string[] } | { readonly error: string };
+/** `columns` are those of the first table that the query reads, and `names` those of its result. */
+type CheckOutcome =
+  { readonly columns: readonly string[]; readonly names: readonly string[] } | { readonly error: string };
 
 export type SqlRequest = CheckRequest | SelectRequest;
 
@@ -97,7 +99,10 @@ async function runCheck({ tables, sql }: CheckRequest): Promise<CheckOutcome> {
     const read = program.flatMap(({ opcode, p1, p2, p3 }) =>
       cursors.includes(p1) ? (opcode === 'Column' ? [p2] : opcode === 'IsType' ? [p3] : []) : [],
     );
-    return { columns: Object.keys(columns).filter((_, index) => read.includes(index)) };
+    return {
+      columns: Object.keys(columns).filter((_, index) => read.includes(index)),
+      names: resultNames(database).map(shortName),
+    };
   } catch (error) {
     return errorOf(error);
   }
@@ -107,6 +112,14 @@ function defineResult(database: Database, sql: string): void {
   addFunctions(database);
   database.prepare(`CREATE TEMP VIEW result AS ${sql}`).run();
   database.exec('PRAGMA query_only = ON');
+}
+
+function resultNames(database: Database): string[] {
+  return database.all("SELECT name FROM pragma_table_info('result')").map(({ name }) => name as string);
+}
+
+function shortName(name: string): string {
+  return name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}…` : name;
 }
 
 function errorOf(error: unknown): { readonly error: string } {
@@ -125,10 +138,10 @@ export async function runSelect(request: SelectRequest): Promise<SelectOutcome> 
   const database = await openDatabase(path, { readOnly: true });
   try {
     defineResult(database, sql);
-    const names = database.all("SELECT name FROM pragma_table_info('result')").map(({ name }) => name as string);
+    const names = resultNames(database);
     if (names.length > COLUMNS_MAX)
       return { error: `the result has ${names.length} columns, and the limit is ${COLUMNS_MAX}` };
-    const columns = names.map((name) => (name.length > NAME_LENGTH_MAX ? `${name.slice(0, NAME_LENGTH_MAX)}…` : name));
+    const columns = names.map(shortName);
     const rows: SqlValue[][] = [];
     let total = 0;
     let characters = 0;

@@ -4,6 +4,7 @@
  * A write goes to a draft that is then renamed, and every part of an entry has a checksum. An entry that is damaged,
  * expired or from another build is a miss, and a failed write is ignored.
  */
+
 import { createHash, randomUUID } from 'node:crypto';
 import {
   closeSync,
@@ -22,6 +23,7 @@ import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { CacheEntry, CallCache } from '../../kernel/call-services.ts';
 import { createChecksum } from '../files/file-prefix.ts';
+import { cacheDirectory } from './state-directory.ts';
 
 export const CACHE_LIMITS = { bytesMax: 2 * 1024 ** 3, idleMs: 24 * 3_600_000 };
 /** A draft of this age belongs to a process that was killed. */
@@ -39,6 +41,11 @@ const TRAILER = { checksumBytes: 24, bytes: 28 };
 
 export interface FileCache extends CallCache {
   readonly directory: string;
+}
+
+/** Returns undefined if the user has turned the cache off. */
+export function userCache(runDirectory: string): FileCache | undefined {
+  return process.env.QUORATE_LOG_CACHE === 'off' ? undefined : createCallCache(cacheDirectory(runDirectory));
 }
 
 export function createCallCache(directory: string, limits = CACHE_LIMITS): FileCache {

@@ -21,10 +21,9 @@ import { callTool } from '../registry/call-tool.ts';
 import type { ToolResult } from '../registry/define-tool.ts';
 import { type FindTool, tryFindTool } from '../registry/tool-registry.ts';
 import { createSources } from '../sources/telemetry-sources.ts';
-import { createCallCache } from '../store/call-cache.ts';
+import { userCache } from '../store/call-cache.ts';
 import { createFileCheckpointStore } from '../store/checkpoint-store.ts';
 import { createFileRunStore } from '../store/run-store.ts';
-import { cacheDirectory } from '../store/state-directory.ts';
 import { currentThreadPath } from '../thread-time.ts';
 import { cancelledCall } from './call-failures.ts';
 import { type JobEvent, type JobStart, JobWorker } from './job-worker.ts';
@@ -135,7 +134,7 @@ export function startToolWorker(findTool: FindTool): void {
     const observer = recorder ?? job?.watcher;
     const memory = trackMemory();
     const environment = {
-      cache: createCallCache(cacheDirectory(runDirectory)),
+      cache: userCache(runDirectory),
       programs: programs && (observer?.watch(programs) ?? programs),
       runs,
       sources,

@@ -4,16 +4,16 @@ import type { LogContext } from '../../../src/engines/logs/input/log-call.ts';
 import type { Period } from '../../../src/engines/logs/model/period.ts';
 import { PLACEHOLDER_YEAR } from '../../../src/engines/logs/syntax/timestamp.ts';
 import { type IndexedLogs, loadIndexedLogs } from '../../../src/engines/logs/table/indexed-logs.ts';
-import { STORED_BYTES_MIN } from '../../../src/engines/logs/table/parse-log.ts';
+import { countRows } from '../../../src/engines/logs/table/search/count-rows.ts';
 import { indexRows, isInIndex } from '../../../src/engines/logs/table/search/index-rows.ts';
 import { countRecords, type Row, recordRows, sourceRows } from '../../../src/engines/logs/table/search/record-rows.ts';
 import { withTimeReserve } from '../../../src/kernel/budget.ts';
-import { attempt, fail, renderReceived } from '../../../src/kernel/failure.ts';
+import { fail, renderReceived } from '../../../src/kernel/failure.ts';
 import { formatList, plural } from '../../../src/kernel/format.ts';
 import { formatThousands } from '../../../src/kernel/format-time.ts';
 import { arg, args, type Text, text } from '../../../src/kernel/text.ts';
 import type { ToolContext } from '../../../src/runtime/registry/define-tool.ts';
-import { withDatabase } from '../../../src/runtime/sql/database-files.ts';
+import { type StoredDatabase, withDatabase } from '../../../src/runtime/sql/database-files.ts';
 import { type Selected, type SqlThread, withSqlThread } from '../../../src/runtime/sql/select.ts';
 import { writeTables } from '../../../src/runtime/sql/sqlite.ts';
 import { periodOf } from '../period.ts';
@@ -21,6 +21,8 @@ import { formatMoment } from '../query/line-text.ts';
 import { describeClocks, describeSpan, queryReport } from '../query/query-report.ts';
 import { missingRoles } from '../roles-report.ts';
 import { type AnsweredLogReport, type LogQuery, type LogRequest, QUERY_LIMIT_MAX } from '../schema.ts';
+import { type FileStamps, stampFiles } from '../stored-results.ts';
+import { COUNT_COLUMNS, countedQueryOf } from './counted-query.ts';
 import { type FittedRows, fitRows } from './fit-rows.ts';
 import { signalTables } from './signal-tables.ts';
 import { describeTables, SQL_EXAMPLES, TABLES, tablesWith } from './table-schema.ts';
@@ -52,39 +54,28 @@ async function answerInThread(
   context: SqlContext,
   thread: SqlThread,
 ): Promise<AnsweredLogReport> {
-  const { columns } = outcomeOf(await thread.check({ tables: TABLES, sql }), sql, context);
-  // A file that changes during the read then has another version.
+  const { columns, names } = outcomeOf(await thread.check({ tables: TABLES, sql }), sql, context);
   const files = stampFiles(input, context);
   const logs = await loadIndexedLogs(input, context);
   const period = periodOf(input, logs.fromMs === undefined ? (logs.signals ?? logs) : logs);
-  const stats = countRecords(logs, period);
-  const records = stats.reduce((sum, each) => sum + each.records, 0);
-  // A table needs a column, also for a bare count.
-  const indexed = isInIndex(logs, columns) ? (columns.length > 0 ? columns : ['status']) : undefined;
-  if (indexed === undefined && records > RECORDS_MAX) {
-    const decoded = formatList(columns.filter((column) => !isInIndex(logs, [column])));
-    failOnSize(`a query that reads ${decoded} is limited to ${formatThousands(RECORDS_MAX)}`, records, logs, period);
-  }
   const ofSignals = signalTables(sql, logs, period, withTimeReserve(context.budget, SHARES.table));
-  const build = async (path: string): Promise<void> => {
-    const all = indexed === undefined ? recordRows(logs, period) : indexRows(logs, period, indexed);
-    const rows = {
-      logs: limited(all, logs, period, records, context),
-      sources: sourceRows(logs, stats),
-      ...ofSignals.rows,
-    };
-    await writeTables(path, indexed === undefined ? TABLES : tablesWith(indexed), rows);
-  };
-  const { cache } = context;
-  const key = `table ${JSON.stringify([files?.key, String(period?.fromMs), String(period?.untilMs), period?.isDaily, indexed])}`;
-  const stored = cache && files && logs.isRepeatable ? { cache, key, version: files.version } : undefined;
+  const selection = { sql, columns, logs, period };
+  const table = tableOfCounts(selection) ?? tableOfRecords(selection, ofSignals.rows, files, context);
+  const { records } = table;
   const bytesMax = ROWS_BYTES[input.response_format];
   // From here on, a terminated process would leave its table behind.
   context.abortOnInterrupt?.();
-  const outcome = await withDatabase(stored, build, (path) =>
-    thread.select({ path, sql, offset, limit, records: records + ofSignals.count, cellLengthMax: bytesMax + 1 }),
+  const outcome = await withDatabase(table.stored, table.build, (path) =>
+    thread.select({
+      path,
+      sql: table.sql,
+      offset,
+      limit,
+      records: records + ofSignals.count,
+      cellLengthMax: bytesMax + 1,
+    }),
   );
-  const selected = outcomeOf(outcome, sql, context);
+  const selected = { ...outcomeOf(outcome, sql, context), columns: names };
   const fitted = fitRows(selected.rows, bytesMax - Buffer.byteLength(JSON.stringify(selected.columns)));
   const answer = {
     outcome: `${describeRows(selected, fitted, offset)}, from ${formatList([...(records === 0 && ofSignals.sizes.length > 0 ? [] : [plural(records, 'record')]), ...ofSignals.sizes])}.`,
@@ -99,22 +90,57 @@ async function answerInThread(
   return queryReport(input, logs, answer, { columns: [...selected.columns], rows: fitted.rows });
 }
 
-/** Returns undefined if the table of these logs is not stored, because they are small or have just changed. */
-function stampFiles(
-  { paths = [], nodes, system, roles }: LogRequest,
-  { files }: LogContext,
-): { readonly key: string; readonly version: string } | undefined {
-  const stamps = paths
-    .flatMap((path) => files.list(path))
-    .map((path) => {
-      const read = attempt(() =>
-        files.read(path, ({ identity, version, bytes }) => ({ path, identity, version, bytes })),
-      );
-      return read.ok ? read.value : { path, identity: '', version: read.failure.message, bytes: 0 };
-    });
-  const bytes = stamps.reduce((sum, each) => sum + each.bytes, 0);
-  if (bytes < STORED_BYTES_MIN.call || stamps.some(({ version }) => version === undefined)) return undefined;
-  return { key: JSON.stringify([paths, stamps[0]?.identity, nodes, system, roles]), version: JSON.stringify(stamps) };
+interface Selection {
+  readonly sql: string;
+  /** Those of `logs` that the query reads. */
+  readonly columns: readonly string[];
+  readonly logs: IndexedLogs;
+  readonly period: Period | undefined;
+}
+
+interface Table {
+  /** The query as it runs on this table. */
+  readonly sql: string;
+  readonly records: number;
+  readonly build: (path: string) => Promise<void>;
+  readonly stored?: StoredDatabase | undefined;
+}
+
+function tableOfCounts({ sql, columns, logs, period }: Selection): Table | undefined {
+  const query = isInIndex(logs, columns) ? countedQueryOf(sql) : undefined;
+  const counts = query && countRows(logs, period, columns, query.stepMs);
+  if (query === undefined || counts === undefined) return undefined;
+  const tables = { logs: { ...tablesWith(columns).logs, ...COUNT_COLUMNS } };
+  return { sql: query.sql, records: counts.records, build: (path) => writeTables(path, tables, { logs: counts.rows }) };
+}
+
+function tableOfRecords(
+  { sql, columns, logs, period }: Selection,
+  ofSignals: ReturnType<typeof signalTables>['rows'],
+  files: FileStamps | undefined,
+  context: SqlContext,
+): Table {
+  const stats = countRecords(logs, period);
+  const records = stats.reduce((sum, each) => sum + each.records, 0);
+  // A table needs a column, also for a bare count.
+  const indexed = isInIndex(logs, columns) ? (columns.length > 0 ? columns : ['status']) : undefined;
+  if (indexed === undefined && records > RECORDS_MAX) {
+    const decoded = formatList(columns.filter((column) => !isInIndex(logs, [column])));
+    failOnSize(`a query that reads ${decoded} is limited to ${formatThousands(RECORDS_MAX)}`, records, logs, period);
+  }
+  const build = async (path: string): Promise<void> => {
+    const all = indexed === undefined ? recordRows(logs, period) : indexRows(logs, period, indexed);
+    const rows = { logs: limited(all, logs, period, records, context), sources: sourceRows(logs, stats), ...ofSignals };
+    await writeTables(path, indexed === undefined ? TABLES : tablesWith(indexed), rows);
+  };
+  const { cache } = context;
+  const key = `table ${JSON.stringify([files?.key, String(period?.fromMs), String(period?.untilMs), period?.isDaily, indexed])}`;
+  return {
+    sql,
+    records,
+    build,
+    stored: cache && files && logs.isRepeatable ? { cache, key, version: files.version } : undefined,
+  };
 }
 
 function outcomeOf<Outcome extends object>(

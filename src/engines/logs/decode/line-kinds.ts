@@ -6,7 +6,14 @@
 import { maskCredentials, mayHaveCredential } from '../../../kernel/credentials/mask.ts';
 import { type LineLevel, levelIn, levelOfValue } from '../syntax/level.ts';
 import { borrowMessage, type LineHead, messageOf, ownLineOf } from '../syntax/line-head.ts';
-import { emptyShapeHash, keyOf, readShapeHash, type ShapeHash } from '../syntax/message-shape.ts';
+import {
+  BYTE_CLASS,
+  BYTE_CLASSES,
+  emptyShapeHash,
+  keyOf,
+  readShapeHash,
+  type ShapeHash,
+} from '../syntax/message-shape.ts';
 import { lineBytes } from '../syntax/timestamp.ts';
 import { type LearnedWords, VariableWords, type Variation, withVariables } from '../syntax/variable-words.ts';
 import type { MessageShape, ShapeCache } from './shape-cache.ts';
@@ -31,6 +38,8 @@ export interface Description {
     /** These belong to `request-facts.ts` and `origins.ts`. */
     plan: unknown;
     origins: unknown;
+    /** Belongs to `line-memo.ts`. */
+    words: unknown;
   };
 }
 
@@ -145,7 +154,11 @@ export class LineKinds {
       const shape = this.shapes.find(keyOf(hash), () => example ?? messageOf(head));
       const hasWordsBefore = before !== 0 && before !== DATED;
       const level = hasWordsBefore && shape.object === undefined ? levelIn(ownLineOf(head)) : shape.level;
-      description = { shape, level, memo: { template: undefined, plan: undefined, origins: undefined } };
+      description = {
+        shape,
+        level,
+        memo: { template: undefined, plan: undefined, origins: undefined, words: undefined },
+      };
       if (descriptions.size >= CACHED_MAX) descriptions.clear();
       descriptions.set(key, description);
     }
@@ -183,11 +196,18 @@ function keepsMessage(head: LineHead, kind: LineKind, example: string): boolean 
 /** Some formats put the level before the timestamp: `E0224 03:15:44`, `WARN  [main] 2026-11-22`. 0 if there is no letter. */
 function hashOfWordsBefore({ text, lineAt, timestampAt }: LineHead): number {
   // The letter of klog is part of its timestamp.
-  const until = (text[timestampAt + 1] as number) <= 57 ? timestampAt + 1 : timestampAt;
+  const until =
+    (text[timestampAt] as number) > 57 && (text[timestampAt + 1] as number) <= 57 ? timestampAt + 1 : timestampAt;
   let hash = 0;
-  for (let at = lineAt; at < until; at++) {
-    const letter = (text[at] as number) | 32;
-    if (letter >= 97 && letter <= 122) hash = Math.imul(hash ^ letter, 0x9e3779b1);
+  // A word with a digit is a value, such as a part of an IPv6 address.
+  for (let at = lineAt, withWord = 0, classes = 0; at <= until; at++) {
+    const own = at < until ? (BYTE_CLASSES[text[at] as number] as number) : 0;
+    classes |= own;
+    if (own > BYTE_CLASS.digit) withWord = Math.imul(withWord ^ ((text[at] as number) | 32), 0x9e3779b1);
+    if (own !== 0) continue;
+    if ((classes & BYTE_CLASS.digit) === 0) hash = withWord;
+    withWord = hash;
+    classes = 0;
   }
   return hash;
 }

@@ -2,9 +2,10 @@
  * Restores the lines that a collector split or encoded, so that later steps see whole text. A joined line keeps the number
  * of its first part, and blank lines take the place of the others.
  */
+
 import { parseObject } from '../syntax/fields.ts';
 import type { SplitLines } from '../syntax/layout.ts';
-import { jsonLineOf, LINE_LENGTH_MAX } from '../syntax/lines.ts';
+import { eachBlock, jsonLineOf, LINE_LENGTH_MAX } from '../syntax/lines.ts';
 
 const CRI_LINE = /^(\S+ (std(?:out|err))) ([FP])(?: (.*?))?\r?$/s;
 /** Docker splits a line after 16 KB. */
@@ -42,7 +43,7 @@ export function* joinSplitLines(
   };
   function* flush(): Generator<string> {
     for (const stream of [...open.keys()]) close(stream);
-    for (const line of held) yield `${line.slice(0, LINE_LENGTH_MAX)}\n`;
+    yield* eachBlock([held.map((line) => `${line.slice(0, LINE_LENGTH_MAX)}\n`).join('')]);
     held = [];
   }
   for (const block of blocks) {

@@ -29,13 +29,13 @@ export function findOverlaps(
   const { pages } = index;
   const starts = candidates.map((source) => ({ source, rows: firstRows(logs[source] as SourceLog, pages) }));
   const byTime = new Map(starts.flatMap(({ rows }) => rows.map((row) => [timeAt(pages, row), [] as Row[]])));
-  for (const source of candidates) {
-    const { from, until } = (logs[source] as SourceLog).rows;
-    for (let row = from; row < until; row++) {
+  const filter = new Uint8Array(FILTER_SIZE);
+  for (const ms of byTime.keys()) filter[ms & (FILTER_SIZE - 1)] = 1;
+  for (const source of candidates)
+    for (const row of rowsPassing(filter, logs[source] as SourceLog, pages)) {
       const same = byTime.get(timeAt(pages, row));
       if (same !== undefined && same.length < SAME_TIME_MAX) same.push({ source, row });
     }
-  }
   const textsOf = (source: number, rows: readonly number[]): readonly (string | undefined)[] => {
     const log = logs[source] as SourceLog;
     const lines = rows.map((row) => row - log.rows.from + 1);
@@ -61,6 +61,19 @@ export function findOverlaps(
     for (const [at, group] of groups.entries()) if (group === dropped) groups[at] = kept as number;
   }
   return groups;
+}
+
+/** A table by the low bits of a time is much faster than a map. Whole seconds still use an eighth of it. */
+const FILTER_SIZE = 2 ** 18;
+
+function rowsPassing(filter: Uint8Array, { rows: { from, until } }: SourceLog, pages: readonly IndexPage[]): number[] {
+  const rows: number[] = [];
+  for (let first = from; first < until; first += PAGE_ROWS) {
+    const { times } = pages[first / PAGE_ROWS] as IndexPage;
+    for (let at = 0, used = Math.min(PAGE_ROWS, until - first); at < used; at++)
+      if (filter[(times[at] as number) & (FILTER_SIZE - 1)] === 1) rows.push(first + at);
+  }
+  return rows;
 }
 
 /** Each output of a logger may read the clock again. */

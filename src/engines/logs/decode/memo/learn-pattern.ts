@@ -27,8 +27,12 @@ interface Slot {
   readonly step: Step;
 }
 
-/** Returns undefined if another line of this form could have another result. */
-export function learnPattern(line: DecodedLine, offsets: Offsets): { steps: Step[]; pattern: LinePattern } | undefined {
+/** Returns undefined if another line of this form could have another result. `varies` says which masked words do. */
+export function learnPattern(
+  line: DecodedLine,
+  offsets: Offsets,
+  varies: readonly boolean[],
+): { steps: Step[]; pattern: LinePattern } | undefined {
   const { head, kind, level } = line;
   const { start, timeAt } = offsets;
   const places = factPlacesOf(line);
@@ -54,7 +58,7 @@ export function learnPattern(line: DecodedLine, offsets: Offsets): { steps: Step
       1 + Number(isInHead) + Number(head.hasCollectorTime)
   )
     return undefined;
-  const words = wordSlotsOf(line, offsets, typeof places === 'object' ? places : undefined);
+  const words = wordSlotsOf(line, offsets, typeof places === 'object' ? places : undefined, varies);
   if (words === undefined) return undefined;
   const isOutside = ({ from, until }: Slot): boolean => times.every((time) => until <= time.from || from >= time.end);
   const mark = isNumber ? [{ from: timeAt, until: timeAt, step: stepOf(STEP.mark) }] : [];
@@ -120,14 +124,15 @@ const CLIENT = /^\d{1,3}(?:\.\d{1,3}){3}(?= - \S{1,30} \[$)/;
 /** The columns of a head decide where its parts are, so its numbers keep their length. Only a client's address is free. */
 function headSlotsOf(head: LineHead, { start, hasFixedHead }: Offsets): Slot[] {
   const { text, lineAt, timestampAt, messageAt, writer, program } = head;
-  // Syslog begins a line with its level.
-  if (hasFixedHead || text[start] === 60) return [];
+  if (hasFixedHead) return [];
   const client = messageAt > lineAt ? (CLIENT.exec(text.toString('latin1', lineAt, timestampAt))?.[0].length ?? 0) : 0;
   return [...text.toString('latin1', start, messageAt).matchAll(/\b\d+\b/g)].flatMap(({ index, 0: digits }) => {
     const from = start + index;
     const isClient = from >= lineAt && from < lineAt + client;
     const step = isClient ? stepOf(STEP.number, 1, 3) : stepOf(STEP.number, digits.length, digits.length);
-    return !isClient && `${writer} ${program}`.includes(digits) ? [] : [{ from, until: from + digits.length, step }];
+    // Syslog begins a line with its level.
+    const isFixed = (index === 1 && text[start] === 60) || (!isClient && `${writer} ${program}`.includes(digits));
+    return isFixed ? [] : [{ from, until: from + digits.length, step }];
   });
 }
 
@@ -137,6 +142,7 @@ function wordSlotsOf(
   { head: { text, writer }, shapeHash: { bounds, words }, kind }: DecodedLine,
   { levelAt }: Offsets,
   places: WordPlaces | undefined,
+  varies: readonly boolean[],
 ): { readonly slots: readonly Slot[]; readonly unitMs: number } | undefined {
   const isIn = (range: WordPlaces['trace'], word: number): boolean =>
     range !== undefined && range[0] <= word && word <= range[1];
@@ -163,6 +169,7 @@ function wordSlotsOf(
       const isNumber = /^\d+$/.test(value);
       const isGuarded = places?.guards.some((guard) => guard.word === word) === true;
       const isFixed =
+        varies[word] !== true ||
         isIn(places?.status, word) ||
         places?.constants.some((constant) => constant.word === word) === true ||
         (levelAt >= 0 && from >= levelAt && from <= levelAt + 2) ||

@@ -24,9 +24,11 @@ export interface Credit {
   points: number;
 }
 
-const POINTS = { pattern: 200, miss: 1, hit: 10, max: 2_000_000 };
+const POINTS = { pattern: 1000, miss: 1, hit: 20, max: 2_000_000 };
 const NODES_MAX = 100_000;
 const SEEN_SHAPES = 4096;
+/** A failed match costs up to half of what a hit saves. If too few lines match, and no more than before, matching pauses. */
+const TRIAL = { lines: 4096, hitsMin: 1400, growthMin: 1.25, pausedLines: 16 * 4096 };
 
 export class LineMemo {
   /** The patterns of the selected layout, with the values of the last match. */
@@ -37,6 +39,7 @@ export class LineMemo {
   /** Some of the hashes of recent shapes. One that occurs only once gets no pattern. */
   private readonly seen = new Int32Array(SEEN_SHAPES);
   private generation = 0;
+  private readonly trial = { misses: 0, hits: 0, earlierHits: -1, pausedLines: 0 };
 
   constructor(kinds: LineKinds, credit: Credit) {
     this.kinds = kinds;
@@ -53,9 +56,11 @@ export class LineMemo {
 
   /** Fills the head and the facts of a line that matches. */
   match(view: DataView, start: number, head: LineHead): LinePattern | undefined {
-    const { tree, credit } = this;
+    const { tree, credit, trial } = this;
+    if (trial.pausedLines > 0) return undefined;
     const pattern = tree.match(head.text, view, start);
     if (pattern === undefined || !applyPattern(pattern, tree, start, head)) return undefined;
+    trial.hits++;
     if (credit.points < POINTS.max) credit.points += POINTS.hit;
     return pattern;
   }
@@ -68,6 +73,7 @@ export class LineMemo {
       for (const tree of this.trees.values()) tree.clear();
       this.generation = kinds.generation;
     }
+    if (this.isPaused()) return false;
     credit.points += POINTS.miss;
     const { kind, shapeHash, envelopes, isMasked } = line;
     if (credit.points < POINTS.pattern || envelopes.length > 0 || isMasked || kind.shape.object?.isEnvelope)
@@ -75,14 +81,48 @@ export class LineMemo {
     const place = shapeHash.low & (SEEN_SHAPES - 1);
     const isRepeated = seen[place] === shapeHash.low;
     seen[place] = shapeHash.low;
-    return isRepeated && kinds.keeps(kind) && factPlacesOf(line) !== undefined;
+    return isRepeated && kinds.keeps(kind) && observeWords(line).lines >= LINES_MIN && factPlacesOf(line) !== undefined;
+  }
+
+  private isPaused(): boolean {
+    const { trial } = this;
+    if (trial.pausedLines > 0) return trial.pausedLines-- > 0;
+    if (++trial.misses + trial.hits < TRIAL.lines) return false;
+    const isPoor = trial.hits < TRIAL.hitsMin && trial.hits <= TRIAL.growthMin * trial.earlierHits;
+    Object.assign(trial, { misses: 0, hits: 0, earlierHits: trial.hits, pausedLines: isPoor ? TRIAL.pausedLines : 0 });
+    return isPoor;
   }
 
   learn(line: DecodedLine, offsets: Offsets): void {
     this.credit.points -= POINTS.pattern;
-    const learned = learnPattern(line, offsets);
+    const learned = learnPattern(line, offsets, (line.kind.memo.words as ObservedWords).varies);
     if (learned !== undefined) this.tree.add(learned.steps, learned.pattern);
   }
+}
+
+/** A word that was the same in this many lines stays literal, which matches faster than a slot. */
+const LINES_MIN = 8;
+
+interface ObservedWords {
+  lines: number;
+  readonly hashes: number[];
+  readonly varies: boolean[];
+}
+
+function observeWords({ head: { text }, shapeHash: { bounds, words }, kind }: DecodedLine): ObservedWords {
+  kind.memo.words ??= { lines: 0, hashes: [], varies: [] };
+  const observed = kind.memo.words as ObservedWords;
+  const { hashes, varies } = observed;
+  for (let word = 0; word < words; word++) {
+    if (varies[word] === true) continue;
+    let hash = 0;
+    for (let at = bounds[2 * word] as number; at < (bounds[2 * word + 1] as number); at++)
+      hash = (31 * hash + (text[at] as number)) | 0;
+    hashes[word] ??= hash;
+    varies[word] = hashes[word] !== hash;
+  }
+  observed.lines++;
+  return observed;
 }
 
 /** Returns false if the decoder must judge it after all. */

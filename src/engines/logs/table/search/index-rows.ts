@@ -9,7 +9,7 @@ import { formatTime, type Head, namesOf, type Row, visitHeads } from './record-r
 
 type Cell = (head: Head, log: IndexedLog) => Row[number];
 
-function cellsOf(logs: IndexedLogs): Readonly<Record<string, Cell>> {
+export function cellsOf(logs: IndexedLogs): Readonly<Record<string, Cell>> {
   const { pages, endpoints, templates, texts, hasAllTemplates } = logs;
   const { sources, services } = namesOf(logs);
   const pageAt = (row: number): IndexPage => pages[Math.floor(row / PAGE_ROWS)] as IndexPage;
