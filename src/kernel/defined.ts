@@ -1,4 +1,4 @@
-/** Removes undefined fields from objects, as `exactOptionalPropertyTypes` requires for optional properties. */
+/** Helpers for plain objects. `exactOptionalPropertyTypes` requires that an optional property is never undefined. */
 
 /** Makes possibly undefined properties optional and leaves the others unchanged. */
 export type Defined<T> = {
@@ -10,4 +10,9 @@ export type Defined<T> = {
 /** Returns a shallow copy without undefined values. */
 export function defined<T extends object>(fields: T): Defined<T> {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Defined<T>;
+}
+
+/** An object that is no array. */
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -3,6 +3,7 @@
  * aliases such as `members` for `nodes` and `ip` for `host`, and per-node roles and states. Unrecognized values are
  * left unchanged for the schema to reject.
  */
+import { isObject } from '../../src/kernel/defined.ts';
 import { slugify } from '../../src/kernel/slugify.ts';
 
 const FIELD_ALIASES: Readonly<Record<string, string>> = {
@@ -87,10 +88,6 @@ function withNodeSettings(nodes: readonly unknown[], settings: unknown): { nodes
     nodes: objects.map((node) => ({ ...Object.fromEntries(settingsOf(String(node.name))), ...node })),
     settings: Object.fromEntries(Object.entries(settings).filter(([key]) => byNode.every(([each]) => each !== key))),
   };
-}
-
-function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function listOf(value: unknown): unknown[] {

@@ -3,6 +3,7 @@
  *
  * A message is forwarded verbatim, so no number is rounded in transit.
  */
+import { isObject } from '../../kernel/defined.ts';
 import type { Value } from '../histories/history.ts';
 import { parseLargeNumbersAs } from './exact-json.ts';
 
@@ -40,10 +41,10 @@ export function envelope(message: Message): Envelope {
 export function readMessage(text: string): Envelope | string {
   const message = parseJson(text);
   if (message === undefined) return 'is not JSON';
-  if (!isRecord(message)) return 'is not a JSON object';
+  if (!isObject(message)) return 'is not a JSON object';
   const { src, dest, body } = message;
   if (typeof src !== 'string' || typeof dest !== 'string') return 'has no "src" and "dest"';
-  if (!isRecord(body)) return 'has no "body"';
+  if (!isObject(body)) return 'has no "body"';
   // Messages between nodes are free-form and need no type.
   const { type = '' } = body;
   return { src, dest, body: { ...body, type: typeof type === 'string' ? type : '' }, text };
@@ -56,10 +57,6 @@ function parseJson(text: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Maelstrom's definite errors: the request did not take effect. All other errors are indeterminate. */

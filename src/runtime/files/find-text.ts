@@ -10,7 +10,7 @@ const WORDS_MAX = 30;
 /** Returns `FILE:LINE`. The amount of white space does not matter. */
 export function findText(directory: string, files: readonly string[], text: string): string | undefined {
   const words = text.trim().split(/\s+/, WORDS_MAX);
-  const pattern = new RegExp(words.map((word) => word.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('\\s+'));
+  const pattern = new RegExp(words.map((word) => RegExp.escape(word)).join('\\s+'));
   for (const file of files) {
     const path = resolve(directory, file);
     const content = isFile(path) && statSync(path).size <= FILE_BYTES_MAX ? readFileSync(path, 'utf8') : '';

@@ -3,7 +3,7 @@
  *
  * The layout depends only on the shape of the value, so every tool's result is readable without tool-specific code.
  */
-import { defined } from '../../../kernel/defined.ts';
+import { defined, isObject } from '../../../kernel/defined.ts';
 import { atMargin, bullets, hanging, INDENT, indented, narrower, TEXT_COLUMNS_MIN } from './layout.ts';
 import type { Page } from './page.ts';
 import { renderTable, type Table } from './table.ts';
@@ -176,8 +176,4 @@ const VERDICT_STYLES = { holds: 'good', violated: 'bad', unknown: 'warning' } as
 function colorizeVerdict(key: string, text: string, page: Page): string {
   if (key !== 'verdict' || !Object.hasOwn(VERDICT_STYLES, text)) return text;
   return page.paint(VERDICT_STYLES[text as keyof typeof VERDICT_STYLES], text);
-}
-
-function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

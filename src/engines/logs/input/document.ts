@@ -10,10 +10,11 @@
 
 import { isCredentialName, mayNameSection } from '../../../kernel/credentials/names.ts';
 import { SECRET_MASK } from '../../../kernel/credentials/secret-mask.ts';
+import { isObject } from '../../../kernel/defined.ts';
 import { isLine } from '../syntax/envelope.ts';
 import { candidatesOf, KEY_FIELD } from '../syntax/field-names.ts';
 import { readTimeValue } from '../syntax/field-time.ts';
-import { flatten, isObject, type JsonObject, nest } from '../syntax/fields.ts';
+import { flatten, type JsonObject, nest } from '../syntax/fields.ts';
 import { type AssignedRoles, findRoles, type RoleKeys } from '../syntax/roles.ts';
 import { emptyTimestamp } from '../syntax/timestamp.ts';
 import { JsonCursor } from './json-cursor.ts';

@@ -2,7 +2,8 @@
 
 import { parse } from 'yaml';
 import { maskedStart } from '../../../kernel/credentials/mask.ts';
-import { isObject, type JsonObject } from '../syntax/fields.ts';
+import { isObject } from '../../../kernel/defined.ts';
+import type { JsonObject } from '../syntax/fields.ts';
 import { JsonCursor } from './json-cursor.ts';
 import { COMMENT_LINE, parseLeniently } from './lenient-json.ts';
 import type { SignalSink } from './signals/entries.ts';

@@ -1,5 +1,6 @@
 /** Converts OTLP's typed values to plain JSON, for logs, spans and metrics alike. Later steps see only names and values. */
-import { isObject, nest } from '../syntax/fields.ts';
+import { isObject } from '../../../kernel/defined.ts';
+import { nest } from '../syntax/fields.ts';
 
 const DEPTH_MAX = 20;
 const TYPED_VALUES = new Set(

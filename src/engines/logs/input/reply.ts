@@ -1,7 +1,8 @@
 /** Reads what the reply of a log service says about its own completeness. */
 
 import { maskCredentials } from '../../../kernel/credentials/mask.ts';
-import { flatten, isObject, parseObject, textOf } from '../syntax/fields.ts';
+import { isObject } from '../../../kernel/defined.ts';
+import { flatten, parseObject, textOf } from '../syntax/fields.ts';
 
 export interface Incompleteness {
   /** Completes "not analyzed: FILE (…)". */

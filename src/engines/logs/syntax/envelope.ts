@@ -3,9 +3,10 @@
  * `{"labels":{…},"line":"…"}` (Loki), `{"MESSAGE":"…"}` (journald), or a row of a table.
  */
 
+import { isObject } from '../../../kernel/defined.ts';
 import { stackPartOf } from './exception.ts';
 import { nameOf } from './field-names.ts';
-import { type Fields, flatten, isObject, type JsonObject, nest, parseObject, textOf } from './fields.ts';
+import { type Fields, flatten, type JsonObject, nest, parseObject, textOf } from './fields.ts';
 import type { LineLayout } from './layout.ts';
 import { emptyLineHead, readHeadOf } from './line-head.ts';
 import { findRoles, type RoleKeys } from './roles.ts';

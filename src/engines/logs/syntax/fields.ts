@@ -1,4 +1,5 @@
 /** Converts between nested JSON objects and flat fields, whose keys are dotted paths such as `kubernetes.pod.name`. */
+import { isObject } from '../../../kernel/defined.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
@@ -6,10 +7,6 @@ export type JsonObject = Readonly<Record<string, unknown>>;
 export type Fields = ReadonlyMap<string, unknown>;
 
 const DEPTH_MAX = 8;
-
-export function isObject(value: unknown): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 export function parseObject(text: string): JsonObject | undefined {
   // A parse error costs as much as ten lines, and collectors often truncate lines.

@@ -2,7 +2,8 @@
  * Reads lines that are or end in a JSON object. Locates their time and level, so that further lines of the same shape
  * need no parsing, and flattens their content into a message, so that the patterns for the text format also match it.
  */
-import { type Fields, flatten, isObject, type JsonObject, parseObject } from './fields.ts';
+import { isObject } from '../../../kernel/defined.ts';
+import { type Fields, flatten, type JsonObject, parseObject } from './fields.ts';
 import type { LevelName } from './level.ts';
 import { findRoles, levelOfField } from './roles.ts';
 

@@ -6,6 +6,7 @@
  *   → { "keys": [["at", "who"]], "of": [0, 0], "columns": [[{ "steps": [1000, 7] }, { "distinct": ["a"], "of": [0, 0]
  * }]] }
  */
+import { isObject } from '../../../kernel/defined.ts';
 
 type Column =
   /** A constant column. */
@@ -47,10 +48,6 @@ export function packColumn(values: readonly unknown[]): Column {
 
 function isIntegerOrInfinity(value: number): boolean {
   return Number.isSafeInteger(value) || value === Number.POSITIVE_INFINITY;
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function deltasOf(values: readonly number[]): (number | null)[] {

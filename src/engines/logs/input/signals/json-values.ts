@@ -1,5 +1,6 @@
 /** Reads the parts of a parsed document, whose types are not known. */
-import { isObject, type JsonObject } from '../../syntax/fields.ts';
+import { isObject } from '../../../../kernel/defined.ts';
+import type { JsonObject } from '../../syntax/fields.ts';
 import { textOfBytes, withPlainValues } from '../plain-values.ts';
 
 const NONE: readonly JsonObject[] = [];

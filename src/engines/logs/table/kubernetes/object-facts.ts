@@ -3,9 +3,10 @@
  * controller: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/
  */
 
+import { isObject } from '../../../../kernel/defined.ts';
 import { objectOf, objectsIn, stringOf } from '../../input/signals/json-values.ts';
 import { EDGE_MS } from '../../model/thresholds.ts';
-import { isObject, type JsonObject } from '../../syntax/fields.ts';
+import type { JsonObject } from '../../syntax/fields.ts';
 import { type Fact, firstTimeOf, type Trouble } from './observation.ts';
 
 const PULL = /^(?:ErrImage\w+|ImagePullBackOff|InvalidImageName|ImageInspectError)$/;

@@ -1,6 +1,7 @@
 /** Lists what differs between the pod templates of two revisions. Only images and resources show their values. */
+import { isObject } from '../../../../kernel/defined.ts';
 import { objectOf, objectsIn, stringOf } from '../../input/signals/json-values.ts';
-import { isObject, type JsonObject } from '../../syntax/fields.ts';
+import type { JsonObject } from '../../syntax/fields.ts';
 
 export function templateChanges(before: JsonObject, after: JsonObject): readonly string[] {
   const [old, now] = [before, after].map((template) => {
