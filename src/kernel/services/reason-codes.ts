@@ -95,7 +95,7 @@ export const REASON_CODES = {
   },
   'service/unused_target': {
     cause: 'No schedule used the database, or a store or stub that a check reads.',
-    fix: 'Pass its address with `env`, or remove it.',
+    fix: 'Pass its address with `env`. If a check forbids the calls of a stub, add a control: an action in which a call is expected. Remove a store that the service does not need.',
   },
   'service/tls': {
     cause: "The service requires TLS to a store, or rejected a stub's certificate.",

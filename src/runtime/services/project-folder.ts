@@ -14,7 +14,7 @@ import { resolveUserPath } from '../files/user-path.ts';
 import { STORE_NAMES, STORES } from './stores/catalog.ts';
 
 const MANIFEST =
-  /(?:^|\/)(?:requirements[\w./-]*\.txt|pyproject\.toml|Pipfile|Gemfile|Cargo\.toml|composer\.json|go\.mod|pom\.xml|build\.gradle(?:\.kts)?|schema\.prisma)$/;
+  /(?:^|\/)(?:requirements[\w./-]*\.txt|pyproject\.toml|Pipfile|Gemfile|Cargo\.toml|composer\.json|go\.mod|pom\.xml|build\.gradle(?:\.kts)?|schema\.prisma|deno\.jsonc?)$/;
 const COMPOSE_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
 const ENV_EXAMPLE = /^(?:[\w-]*\.)?(?:env[.-](?:example|sample|template|dist)|(?:example|sample)\.env)$/;
 const SKIPPED_FOLDER = /^(?:\..*|node_modules|venv|vendor|dist|build|target|tests?|docs|examples?|__pycache__)$/;

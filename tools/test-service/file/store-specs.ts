@@ -1,5 +1,9 @@
 /** Reads the keys of a test file that name stores. */
+
+import { resolve } from 'node:path';
 import type { ServiceCommand, StoreSpec, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
+import { isDirectory } from '../../../src/runtime/files/find-program.ts';
+import { isInside } from '../../../src/runtime/files/is-inside.ts';
 import { formatAddress, isUnixSocket, parseAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import {
   DEFAULT_SQL_STORE,
@@ -59,24 +63,22 @@ function contentOf(
   if (typeof value === 'boolean') return {};
   if (typeof value === 'object' && !Array.isArray(value)) {
     const { path, tool, before } = value;
-    const schema = value.schema === undefined ? undefined : schemaOf(value.schema);
+    const schema = value.schema === undefined ? undefined : schemaOf(value.schema, directory);
     if (tool && !(schema && 'file' in schema && schema.file.endsWith('/')))
-      reject(
-        `${name}.tool`,
-        'a tool applies a folder',
-        value.schema,
-        'a schema that ends with a slash, e.g. migrations/',
-      );
+      reject(`${name}.tool`, 'a tool applies a folder', value.schema, 'a folder as the schema, e.g. migrations/');
     if (before && !schema) reject(`${name}.before`, 'the store has no schema', before, 'schema beside before');
     // The path is absolute, because the old version of an upgrade may lack the file.
     const first = before && { before: before.startsWith('/') ? before : `${directory}/${before}` };
     return { path, schema: schema && { ...schema, ...(tool && { tool }), ...first } };
   }
   if (isEmbedded && typeof value === 'string' && /^\S+\.(?:db3?|sqlite3?)$/i.test(value)) return { path: value };
-  return { schema: isSql ? schemaOf(value) : { command: value } };
+  return { schema: isSql ? schemaOf(value, directory) : { command: value } };
 }
 
-function schemaOf(value: ServiceCommand): StoreSpec['schema'] {
+function schemaOf(value: ServiceCommand, directory: string): StoreSpec['schema'] {
+  // Only the project is examined, because a remote caller must not learn which other folders exist.
+  const folder = typeof value === 'string' && /^\S*[^\s/]$/.test(value) ? resolve(directory, value) : undefined;
+  if (folder !== undefined && isInside(directory, folder) && isDirectory(folder)) return { file: `${value}/` };
   return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/(?:toc\.dat)?)$/i.test(value)
     ? { file: value }
     : { command: value };

@@ -216,7 +216,7 @@ test('an unused store, stub or route is harmless only if it cannot affect a chec
     return unusedServiceInput(plan, recordOf(plan, runs)).map(describeInput).join(' ');
   };
   expect(unused(sqlCheck('from quorate.calls'))).toMatch(
-    /^No schedule used db: remove.* kv: no check reads it.* api: remove.* mail: remove[^:]*$/,
+    /^No schedule used db: remove.* kv: no check reads it.* api: add an action.* mail: add an action[^:]*$/,
   );
   expect(unused(sqlCheck('from quorate.kv, quorate.calls'), '/a')).toMatch(
     /^No schedule used kv: remove.* mail: no check reads it. No call to api matched \/b: every call matched another path.$/,

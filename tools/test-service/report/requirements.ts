@@ -77,6 +77,10 @@ export function serviceRequirements(
   ];
 }
 
+/** A check that forbids a call shows something only if the service can make that call. */
+const ADD_CONTROL =
+  'add an action in which the call is expected, such as the same request without its cancellation, and exclude that action from the check';
+
 export function unusedServiceInput(
   { testbed, checks, inheritsStubs }: ServicePlan,
   { coverage, comparisons }: SearchRecord,
@@ -121,7 +125,7 @@ export function unusedServiceInput(
         ...(isChecked
           ? {
               code: 'service/unused_target' as const,
-              remedy: `remove it from the test file, or ${useProxies(testbed)}`,
+              remedy: `${stubs.includes(name) ? ADD_CONTROL : 'remove it from the test file'}, or ${useProxies(testbed)}`,
             }
           : { harmlessBecause: 'no check reads it' }),
       })),

@@ -28,6 +28,12 @@ const draftOf = (files: Files) => serviceFileSchema.parse(parse(draftTestFile(ne
 
 test.each<[string, Files, object]>([
   ['Express', { ...NODE, 'db/schema.sql': '' }, { service: 'node app.js', postgres: 'db/schema.sql', depth: 'quick' }],
+  [
+    'Bun with Drizzle',
+    { 'drizzle.config.ts': "export default { dialect: 'postgresql' };" },
+    { postgres: expect.stringContaining('drizzle') },
+  ],
+  ['Deno', { 'deno.json': '{"imports":{"redis":"npm:redis@5"}}' }, { redis: true }],
   ['tests', { ...NODE, 'test/a.js': '' }, { scan: { untested: 'report', unrelated: ['test'] } }],
   [
     'a watched command',

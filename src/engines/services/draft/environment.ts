@@ -53,13 +53,29 @@ export function guessStores(project: Project): Map<StoreKind, string> {
     value: /^kombu\b/m.test(value) ? value.replace(/^amqp\b.*/m, '') : value,
     source,
   }));
-  for (const { value, source } of [...project.images, ...schemes, ...manifests, ...embedded]) {
+  for (const { value, source } of [...project.images, ...schemes, ...ormDialects(project), ...manifests, ...embedded]) {
     for (const store of project.storeKinds.filter((each) => mentions(value, each))) {
       const hasRival = store.isSql && [...stores.keys()].some((other) => other.isSql);
       if (!hasRival && !stores.has(store)) stores.set(store, source);
     }
   }
   return stores;
+}
+
+const ORM_CONFIG = /(?:^|\/)(?:drizzle\.config|knexfile|ormconfig|data-source)\.(?:[cm]?[jt]s|json)$/;
+
+/** A runtime such as Bun has its own SQL client, so no driver package shows the store. */
+function ormDialects(project: Project): Guess[] {
+  return project.files
+    .filter((path) => ORM_CONFIG.test(path))
+    .flatMap((source) => {
+      const code = project.read(source).replaceAll(/^\s*\/\/.*/gm, '');
+      const dialects = new Set(
+        code.matchAll(/\b(?:dialect|client|type)["']?: *["'](\w+)["']/g).map(([, name]) => name),
+      );
+      // A file with one dialect for each environment does not say which is deployed.
+      return dialects.size === 1 ? [{ value: [...dialects].join(), source }] : [];
+    });
 }
 
 /** Returns the type of each stub, by its name. */
