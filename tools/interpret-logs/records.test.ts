@@ -358,3 +358,16 @@ test('no answer, page or query returns a credential', async () => {
     expect((await call({ ...input, query: { match: 'hunt[e]r' } })).lines).toEqual([]);
   }
 });
+
+test.each([
+  (agent: string, at: number) =>
+    `10.0.0.1 - - [05/Jan/2027:10:00:${10 + at} +0000] "GET / HTTP/1.1" 200 24 "-" "${agent}"`,
+  (agent: string, at: number) =>
+    JSON.stringify({ time: `2027-01-05T10:00:${10 + at}Z`, path: '/', status: 200, http_user_agent: agent }),
+])('a user agent reports no event: %#', async (line) => {
+  const text = Array.from({ length: 40 }, (_, at) =>
+    line(at === 20 ? 'Out of memory: Killed process 12 (x)' : 'curl', at),
+  ).join('\n');
+  const { findings, events, digest = [] } = await call({ logs: [{ text }] });
+  expect([findings, events, digest.filter(({ trend }) => trend === 'exited')]).toEqual([[], [], []]);
+});

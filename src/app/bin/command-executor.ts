@@ -44,6 +44,8 @@ export function createCommandExecutor(options: CommandExecutorOptions): ToolExec
     checkpoints: createFileCheckpointStore({ directory: runDirectory, nowMs: Date.now }),
     files: createTextFiles(fileRoots, scope.directory),
     cache: userCache(runDirectory),
+    keepHeapSmall: () =>
+      process.getBuiltinModule('node:v8').setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=30'),
     nowMs: () => performance.now(),
     runParts: createThreadedParts({ script, runDirectory, fileRoots: workingRoots }),
     threads,

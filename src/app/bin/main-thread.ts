@@ -33,9 +33,6 @@ async function run(args: readonly string[], program: string): Promise<ExitCode> 
     await serveInProcess(serveOptions, program);
     return EXIT.done;
   }
-  // Reading logs makes much garbage and keeps little. By default, the heap of each thread would grow by 100 MB for it.
-  if (args[0] === 'logs')
-    (await import('node:v8')).setFlagsFromString('--semi-space-growth-factor=1 --heap-growing-percent=30');
   if (args[0] === 'bridge') {
     await (await import('./bridge.ts')).runBridge(program);
     return EXIT.done;

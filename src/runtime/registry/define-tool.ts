@@ -115,6 +115,8 @@ export interface ToolContext {
   readonly sources?: TelemetrySources | undefined;
   /** Absent if the process serves only one call. */
   readonly cache?: CallCache | undefined;
+  /** Trades more garbage collection for about 100 MB per thread. Absent unless the call has the process to itself. */
+  readonly keepHeapSmall?: (() => void) | undefined;
   readonly runWithTimeout?: TimeoutRunner;
   /** Starts programs, if the operator has allowed it. */
   readonly programs: Programs;

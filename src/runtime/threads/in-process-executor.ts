@@ -14,7 +14,7 @@ import type { ToolExecutor } from './tool-executor.ts';
 
 type EnvironmentOptions = Pick<
   CallEnvironment,
-  'runs' | 'sources' | 'cache' | 'nowMs' | 'runParts' | 'threads' | 'timeLimitMs'
+  'runs' | 'sources' | 'cache' | 'keepHeapSmall' | 'nowMs' | 'runParts' | 'threads' | 'timeLimitMs'
 >;
 
 export interface InProcessExecutorOptions extends EnvironmentOptions {

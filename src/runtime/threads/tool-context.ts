@@ -21,7 +21,8 @@ import { createToolThreads, NO_THREADS, type ToolThreadOptions } from './tool-th
 const STEPS_MAX = 1_000_000_000_000;
 const PROGRESS_INTERVAL_MS = 100;
 
-export interface CallEnvironment extends Pick<ToolContext, 'notice' | 'outputPaths' | 'checkpointKeeper' | 'sources'> {
+export interface CallEnvironment
+  extends Pick<ToolContext, 'notice' | 'outputPaths' | 'checkpointKeeper' | 'sources' | 'keepHeapSmall'> {
   readonly runs: RunWriter & RunReader;
   readonly checkpoints: CheckpointStore;
   readonly files: TextFiles;
@@ -95,6 +96,7 @@ export function createToolContext(
     files,
     sources: environment.sources,
     cache: environment.cache,
+    keepHeapSmall: environment.keepHeapSmall,
     runWithTimeout,
     programs: { ...programs, openSimulator: (request) => programs.openSimulator({ signal, ...request }) },
     elapsedMs: () => nowMs() - startMs,

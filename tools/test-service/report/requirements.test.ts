@@ -221,7 +221,7 @@ test('an unused store, stub or route is harmless only if it cannot affect a chec
   expect(unused(sqlCheck('from quorate.kv, quorate.calls'), '/a')).toMatch(
     /^No schedule used kv: remove.* mail: no check reads it. No call to api matched \/b: every call matched another path.$/,
   );
-  expect(unused(COMMAND, null)).toMatch(/mail: remove.* \/a: correct or remove it/);
+  expect(unused(COMMAND, null)).toMatch(/mail: add an action.* \/a: correct or remove it/);
 });
 
 test('the summary names what the comparison left out', () => {

@@ -32,6 +32,7 @@ import { type Credit, LineMemo } from './memo/line-memo.ts';
 /** Reusable buffer for the current block. A UTF-16 code unit takes at most three bytes, and a pattern looks ahead. */
 const TEXT = Buffer.alloc(3 * LINE_LENGTH_MAX + 2 * SHAPE_LENGTH_MAX);
 const TEXT_VIEW = viewOf(TEXT);
+const SHAPE_HASH = emptyShapeHash();
 
 function viewOf({ buffer, byteOffset, length }: Buffer): DataView {
   return new DataView(buffer, byteOffset, length);
@@ -61,7 +62,7 @@ export class LineDecoder implements DecodedLine {
    */
   needs: 'line' | 'envelope' | 'time' = 'line';
   private readonly kinds: LineKinds;
-  readonly shapeHash = emptyShapeHash();
+  readonly shapeHash = SHAPE_HASH;
   private readonly envelopeCache = new EnvelopeCache();
   private readonly labels = new Map<string, Entry>();
   private readonly buildDates: BuildDateFilter;

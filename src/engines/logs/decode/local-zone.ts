@@ -1,7 +1,7 @@
 /** Finds the zone of the times that state none, from the beginnings of the files. */
 
 import { MAJORITY_SHARE } from '../model/thresholds.ts';
-import { plainText } from '../syntax/lines.ts';
+import { eachBlock } from '../syntax/lines.ts';
 import type { Timestamp } from '../syntax/timestamp.ts';
 import { LineDecoder } from './line-decoder.ts';
 import { LineKinds } from './line-kinds.ts';
@@ -12,13 +12,13 @@ const kinds = new LineKinds(createShapeCache([]));
 
 function timesIn(start: string, lines: number): Pick<Timestamp, 'ms' | 'hasZone' | 'zoneMs'>[] {
   const decoder = new LineDecoder(kinds);
-  return plainText(start)
-    .split('\n', lines)
-    .flatMap((line) => {
-      const { hasTimestamp, timestamp } = decoder.decode(line, {}).head;
-      const { ms, hasZone, zoneMs } = timestamp;
-      return hasTimestamp && timestamp.hasYear ? [{ ms, hasZone, zoneMs }] : [];
+  const times: Pick<Timestamp, 'ms' | 'hasZone' | 'zoneMs'>[] = [];
+  for (const block of eachBlock([start.split('\n', lines).join('\n')]))
+    decoder.decodeBlock(block, {}, () => {
+      const { ms, hasZone, zoneMs, hasYear } = decoder.head.timestamp;
+      if (decoder.head.hasTimestamp && hasYear) times.push({ ms, hasZone, zoneMs });
     });
+  return times;
 }
 
 /** An access log states the offset of its host, and the error log beside it does not. A time in UTC shows no offset. */

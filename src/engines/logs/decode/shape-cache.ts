@@ -55,6 +55,9 @@ export interface ShapeCache {
   isKnownWord(word: string): boolean;
 }
 
+/** In an access log, the client chooses the request, the referrer and the user agent, so they report no event. */
+const ACCESS_LINE = /^"(?:[^"\\]|\\.)*" \d{3} (?:\d+|-)(?: |$)/;
+
 /** The cache is cleared when it reaches this size. */
 const SHAPES_MAX = 20_000;
 
@@ -71,9 +74,10 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
       const objectAt = objectStart(text);
       const masked = shapeText(text);
       const json = objectAt === 0 ? describeObject(text) : undefined;
+      const own = ACCESS_LINE.test(text) ? '' : text;
       const shape: MessageShape = {
         text: masked,
-        rows: rowsFor(index, text.slice(0, SHAPE_LENGTH_MAX)),
+        rows: rowsFor(index, own.slice(0, SHAPE_LENGTH_MAX)),
         isJson: objectAt >= 0,
         object: json?.object,
         level: json === undefined ? levelIn(text) : json.level,
@@ -85,7 +89,7 @@ export function createShapeCache(formats: readonly LogFormat[]): ShapeCache {
         mayHaveClusterId: mayHaveClusterId(text),
         isHeading: mayBeHeading(text),
         mayHaveVersion: /\b(?:version|start(?:ing|ed))\b/i.test(masked),
-        statePatterns: statePatternsOf((objectAt === 0 ? messageOfJson(text)?.text : undefined) ?? text),
+        statePatterns: statePatternsOf((objectAt === 0 ? messageOfJson(text)?.text : undefined) ?? own),
       };
       if (shapes.size >= SHAPES_MAX) shapes.clear();
       shapes.set(key, shape);

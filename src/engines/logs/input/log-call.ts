@@ -19,6 +19,7 @@ export interface LogContext {
   readonly files: TextFiles;
   readonly products: LogProducts;
   readonly cache?: CallCache | undefined;
+  readonly keepHeapSmall?: (() => void) | undefined;
   readonly threads?: Threads | undefined;
   readonly runWithTimeout?: TimeoutRunner | undefined;
 }

@@ -53,6 +53,8 @@ export function valueOffset(text: Pick<string, 'indexOf'>, from: number, { label
 
 /** Fields that say where in the program a line was logged. */
 const OMITTED_FIELDS: ReadonlySet<string> = new Set(['caller', 'C', 'stacktrace', 'id', 'svc', '@module']);
+/** A client chooses these values. */
+const CLIENT_FIELD = /user[_.-]?agent|referr?er/i;
 const DEPTH_MAX = 6;
 
 export interface JsonMessage {
@@ -74,6 +76,7 @@ export function messageOfJson(line: string): JsonMessage | undefined {
     for (const [name, value] of Object.entries(parent)) {
       const key = prefix + name;
       if (key === message || key === keys.time || key === keys.level || OMITTED_FIELDS.has(name)) continue;
+      if (CLIENT_FIELD.test(name)) continue;
       if (!isObject(value)) words.push(`${name}=${Array.isArray(value) ? value.map(String).join(',') : String(value)}`);
       else if (depth < DEPTH_MAX) append(value, `${key}.`, depth + 1);
     }

@@ -95,14 +95,14 @@ export class VariableWords {
     if (recent.length + 1 < valuesMin(1, words.length)) return undefined;
     const variableMax = Math.min(VARIABLE_WORDS_MAX, words.length / 2);
     const byDifference = new Map<number, { readonly positions: readonly number[]; readonly members: Int32Array[] }>();
-    const positions: number[] = [];
     for (const other of recent) {
+      const differences = countDifferences(words, other, variableMax);
+      if (differences === 0 || differences > variableMax) continue;
+      const positions: number[] = [];
       let key = 0;
-      positions.length = 0;
-      for (let position = 0; position < words.length && positions.length <= variableMax; position++)
+      for (let position = 0; position < words.length; position++)
         if (other[position] !== words[position]) key = mix(key, positions.push(position) + 8 * position);
-      if (positions.length === 0 || positions.length > variableMax) continue;
-      const same = byDifference.get(key) ?? { positions: [...positions], members: [words] };
+      const same = byDifference.get(key) ?? { positions, members: [words] };
       if (same.members.push(other) === 2) byDifference.set(key, same);
     }
     for (const { positions, members } of byDifference.values()) {
@@ -112,6 +112,14 @@ export class VariableWords {
     }
     return undefined;
   }
+}
+
+/** Stops above `max`. Most messages differ in many words, so this is the inner loop of learning. */
+function countDifferences(words: Int32Array, other: Int32Array, max: number): number {
+  let found = 0;
+  for (let position = 0; position < words.length && found <= max; position++)
+    if (other[position] !== words[position]) found++;
+  return found;
 }
 
 /** Replaces the variable words of a message. */

@@ -78,6 +78,9 @@ interface Reading {
   readonly plan: ReadPlan;
 }
 
+/** From this size on, the index and the garbage of reading together would exceed 400 MB. */
+const LARGE_BYTES = 2 ** 29;
+
 function startReading(input: LogInput, given: LogContext): Reading {
   const files = filesOf(input, given.files);
   const context = { ...given, files };
@@ -88,7 +91,9 @@ function startReading(input: LogInput, given: LogContext): Reading {
   const sorted = input.paths === undefined ? all : all.toSorted((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
   const listed = joinExports(sorted, context, roles);
   const zones = sharedZonesOf(listed, files);
-  return { input, context, skipped, zones, plan: planReading(input, listed, zones, context) };
+  const plan = planReading(input, listed, zones, context);
+  if (plan.logs.reduce((sum, { bytes }) => sum + bytes, 0) >= LARGE_BYTES) context.keepHeapSmall?.();
+  return { input, context, skipped, zones, plan };
 }
 
 function finishReading(reading: Reading, ahead: Map<number, ParsedLog>): LogSources {

@@ -37,7 +37,7 @@ export class LineMemo {
   private readonly credit: Credit;
   private readonly trees = new Map<LineLayout, PatternTree<LinePattern>>();
   /** Some of the hashes of recent shapes. One that occurs only once gets no pattern. */
-  private readonly seen = new Int32Array(SEEN_SHAPES);
+  private seen: Int32Array | undefined;
   private generation = 0;
   private readonly trial = { misses: 0, hits: 0, earlierHits: -1, pausedLines: 0 };
 
@@ -67,7 +67,7 @@ export class LineMemo {
 
   /** Notes a line that did not match, and returns whether to learn it. */
   wants(line: DecodedLine): boolean {
-    const { kinds, credit, seen } = this;
+    const { kinds, credit } = this;
     // A pattern must not outlive its kind.
     if (this.generation !== kinds.generation || this.tree.nodes > NODES_MAX) {
       for (const tree of this.trees.values()) tree.clear();
@@ -78,6 +78,8 @@ export class LineMemo {
     const { kind, shapeHash, envelopes, isMasked } = line;
     if (credit.points < POINTS.pattern || envelopes.length > 0 || isMasked || kind.shape.object?.isEnvelope)
       return false;
+    this.seen ??= new Int32Array(SEEN_SHAPES);
+    const { seen } = this;
     const place = shapeHash.low & (SEEN_SHAPES - 1);
     const isRepeated = seen[place] === shapeHash.low;
     seen[place] = shapeHash.low;
