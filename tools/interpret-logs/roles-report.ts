@@ -1,9 +1,13 @@
 /** Tells the caller which field gave each role, and which roles were not found. */
 
 import { FROM_PATTERN } from '../../src/engines/logs/decode/line-fields.ts';
+import { quotedLineOf } from '../../src/engines/logs/decode/reread.ts';
+import { isWriterColumn } from '../../src/engines/logs/decode/writer-column.ts';
 import { assignedRolesOf } from '../../src/engines/logs/input/assigned-roles.ts';
+import { readLines } from '../../src/engines/logs/input/log-parts.ts';
 import type { RecordTotals } from '../../src/engines/logs/measure/errors.ts';
 import { ROLES, type Role } from '../../src/engines/logs/syntax/field-names.ts';
+import { shapeText } from '../../src/engines/logs/syntax/message-shape.ts';
 import type { LogSources } from '../../src/engines/logs/table/log-sources.ts';
 import type { SourceLog } from '../../src/engines/logs/table/source-log.ts';
 import { mergeOrigins } from '../../src/engines/logs/table/source-log.ts';
@@ -11,7 +15,7 @@ import { type Additions, minor } from '../../src/kernel/answer.ts';
 import { formatList } from '../../src/kernel/format.ts';
 import type { Text } from '../../src/kernel/text.ts';
 import { arg, text } from '../../src/kernel/text.ts';
-import { shorten } from './query/line-text.ts';
+import { messageIn, shorten } from './query/line-text.ts';
 import type { LogRequest } from './schema.ts';
 
 type Origins = SourceLog['origins'];
@@ -89,4 +93,29 @@ export function describeMissingRoles(origins: Origins, { records, routed }: Reco
 /** Many logs have no traces, and the file names the service of a single log. */
 export function lacksRole(roles: Readonly<Record<string, string>>): boolean {
   return Object.entries(roles).some(([role, field]) => field === NO_FIELD && role !== 'trace' && role !== 'service');
+}
+
+const SAMPLE_LINES = 300;
+const SHOWN_MAX = 3;
+/** The first name in brackets, and what precedes it there. A thread has a number, and a class has capitals. */
+const COLUMN = /^.{0,40}?(\[(?:\w+[:=])?)([a-z][a-z_-]+)[\],]/;
+
+/** Suggests a pattern if the one file of a call seems to name several services at the start of its lines. */
+export function suggestServiceColumn({ logs, files }: LogSources): Text | undefined {
+  const [log, other] = logs.filter(({ lines }) => lines > 0);
+  if (log === undefined || other !== undefined || log.writers.length > 1 || log.origins.has('service'))
+    return undefined;
+  const count = Math.min(SAMPLE_LINES, log.lines);
+  const numbers = Array.from({ length: count }, (_, index) => index + 1);
+  const messages = readLines(files, log, numbers).map((line) => messageIn(quotedLineOf(line).text));
+  const matches = messages.map((message) => COLUMN.exec(message)).filter((match) => match !== null);
+  const [[label, same] = ['', []]] = [...Map.groupBy(matches, (match) => match[1])].sort(
+    (a, b) => b[1].length - a[1].length,
+  );
+  const names = same.map((match) => match[2] as string);
+  const restAt = (index: number): string => shapeText(same[index]?.input.slice(same[index][0].length) ?? '');
+  if (2 * names.length < count || !isWriterColumn(names, restAt)) return undefined;
+  const pattern = `\\${label}(?<service>[a-z][a-z_-]+)[\\],]`;
+  const shown = formatList([...new Set(names)].slice(0, SHOWN_MAX));
+  return text`All lines count as one service. If ${shown} are services, add ${arg('roles', { pattern })}`;
 }

@@ -79,7 +79,9 @@ function stepOfUse(words: readonly string[], at: number): number {
     (/(?:^| )(?:where|and|or|when|\()$/.test(before) &&
       /^(?:[<>]=?|between '([^']*)' and) '([^']*)' (?:$|\)|(?:and|or|then|group|having|order|limit) )/.exec(after)) ||
     [];
-  return bounds.length === 0 ? 0 : stepOfLength(Math.max(...bounds.map((bound = '') => bound.length)));
+  return bounds.length === 0
+    ? 0
+    : stepOfLength(Math.max(...bounds.map((bound: string | undefined) => bound?.length ?? 0)));
 }
 
 function withWeights(words: readonly string[], tokens: readonly string[]): string | undefined {

@@ -1,9 +1,7 @@
 /** Reads the keys of a test file that name stores. */
 
-import { resolve } from 'node:path';
 import type { ServiceCommand, StoreSpec, TestbedSpec } from '../../../src/kernel/services/testbed.ts';
 import { isDirectory } from '../../../src/runtime/files/find-program.ts';
-import { isInside } from '../../../src/runtime/files/is-inside.ts';
 import { formatAddress, isUnixSocket, parseAddress } from '../../../src/runtime/services/host/isolation/addresses.ts';
 import {
   DEFAULT_SQL_STORE,
@@ -75,10 +73,12 @@ function contentOf(
   return { schema: isSql ? schemaOf(value, directory) : { command: value } };
 }
 
+const OWN_PATH = /^(?!.*\.\.)[\w.][\w./-]*(?<!\/)$/;
+
 function schemaOf(value: ServiceCommand, directory: string): StoreSpec['schema'] {
   // Only the project is examined, because a remote caller must not learn which other folders exist.
-  const folder = typeof value === 'string' && /^\S*[^\s/]$/.test(value) ? resolve(directory, value) : undefined;
-  if (folder !== undefined && isInside(directory, folder) && isDirectory(folder)) return { file: `${value}/` };
+  if (typeof value === 'string' && OWN_PATH.test(value) && isDirectory(`${directory}/${value}`))
+    return { file: `${value}/` };
   return typeof value === 'string' && /^\S+(?:\.(?:sql(?:\.gz)?|dump|pgdump|backup|tar)|\/(?:toc\.dat)?)$/i.test(value)
     ? { file: value }
     : { command: value };

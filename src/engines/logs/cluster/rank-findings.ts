@@ -8,7 +8,6 @@ import { isEvent } from '../table/timeline/incident.ts';
 import { assessCertainty, BENIGN, type Certainty } from './certainty.ts';
 import { CONSEQUENCES } from './consequences.ts';
 import type { Finding, Situation } from './detectors/finding.ts';
-import { withExitReason } from './exit-reason.ts';
 import type { LoggedOutage } from './outages/outage.ts';
 import type { RankedBurst } from './rank-bursts.ts';
 
@@ -169,4 +168,28 @@ function canCause({ mode: cause, fromMs }: Finding, { mode, untilMs }: Finding):
 
 export function firstPerMode<Item extends Finding>(findings: readonly Item[]): readonly Item[] {
   return findings.filter(({ mode }, index) => findings.findIndex((other) => other.mode === mode) === index);
+}
+
+/**
+ * A fatal message often says only that the server aborts, and another error at that time says why. This cites that error in
+ * the crash finding. The certainty does not change.
+ */
+function withExitReason(finding: Finding, { bursts }: Situation): Finding {
+  const { mode, basis, cause, evidence } = finding;
+  const [exit] = evidence;
+  if (mode !== 'node_crash' || basis !== 'hint' || exit === undefined || !isEvent(exit)) return finding;
+  const { explanation } = exit.details;
+  // A later successful start removes the finding of this message, but not the failed start.
+  if (explanation?.preventsStartup === true && explanation.mode !== mode)
+    return { ...finding, cause: `${cause}: it ${explanation.cause}` };
+  if (!isFatal(exit) || explanation !== undefined) return finding;
+  const errors = bursts.filter(
+    ({ source, line, timeMs, message }) =>
+      source === exit.source && line <= exit.line && message.level >= 2 && exit.timeMs - timeMs < EDGE_MS,
+  );
+  const line = exit.reasonLine ?? (errors.find((error) => error.line < exit.line) ?? exit).line;
+  const reason = { source: exit.source, node: exit.node, timeMs: exit.timeMs, line };
+  return line === exit.line
+    ? finding
+    : { ...finding, evidence: evidence.toSpliced(1, 0, reason), decisiveLine: reason };
 }

@@ -9,8 +9,7 @@ import { countRecords } from './errors.ts';
 import { type FirstErrors, findFirstErrors } from './first-errors.ts';
 import { collectRequests, type Requests } from './request-times.ts';
 import { findRequestChanges } from './requests.ts';
-import { findSilences } from './silences.ts';
-import { findSourceChanges } from './sources.ts';
+import { findSilences, findSourceChanges } from './sources.ts';
 import { findTraceChanges } from './trace-steps.ts';
 
 export interface Measurements extends RecordTotals {

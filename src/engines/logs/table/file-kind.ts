@@ -2,6 +2,8 @@
 
 import { fail, renderReceived } from '../../../kernel/failure.ts';
 import type { Text } from '../../../kernel/text.ts';
+import { call, text } from '../../../kernel/text.ts';
+import type { LogProducts } from '../input/log-call.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../model/thresholds.ts';
 import type { SourceLog } from './source-log.ts';
 import { isCrashReport } from './timeline/log-times.ts';
@@ -64,4 +66,35 @@ export function failNotALog(name: string, reason: string, nextStep?: Text): neve
     expected: 'the log of a node as text, gzip or zstd, or a tar, tar.gz or zip archive of logs',
     nextStep: nextStep ?? 'Name the log files, or the folder that contains them.',
   });
+}
+
+const SAMPLE_LENGTH = 4096;
+
+/** Commands whose output `audit_cluster` does not read. */
+const OTHER_COMMANDS: readonly (readonly [command: string, signature: RegExp])[] = [
+  ['nodetool status', /^--\s+Address\s+Load\s|^[UD][NLJM]\s+\d+\.\d+\.\d+\.\d+\s/m],
+  ['rabbitmq-queues quorum_status', /Node Name.{1,80}Raft State/],
+];
+
+/** Returns undefined for a log, even if it quotes status output. */
+export function describeStatusOutput(
+  { lines, timestamped, recognized }: SourceLog,
+  start: string,
+  { statusCommandOf }: LogProducts,
+): { readonly reason: string; readonly nextStep: Text } | undefined {
+  if (Math.min(timestamped, recognized) > 0 || timestamped > lines * TIMESTAMPED_SHARE_MIN) return undefined;
+  const sample = start.slice(0, SAMPLE_LENGTH);
+  const audited = statusCommandOf(sample);
+  if (audited !== undefined) {
+    return {
+      reason: `status output of ${audited}`,
+      nextStep: text`Pass the status output to ${call('audit_cluster')}.`,
+    };
+  }
+  const [command] = OTHER_COMMANDS.find(([, signature]) => signature.test(sample)) ?? [];
+  if (command === undefined) return undefined;
+  return {
+    reason: `status output of ${command}`,
+    nextStep: text`Pass the system, its nodes, its replication factor and the nodes that are down to ${call('analyze_quorum')}.`,
+  };
 }

@@ -5,8 +5,10 @@ import { FailureError } from '../../../kernel/failure.ts';
 import { asOneExport, joinExports } from '../decode/export-files.ts';
 import { EMPTY } from '../decode/inspect-file.ts';
 import { assignedRolesOf } from '../input/assigned-roles.ts';
+import { commonFolder } from '../input/bundle-files.ts';
 import { firstChunkOf } from '../input/file-start.ts';
 import type { LogContext, LogInput } from '../input/log-call.ts';
+import { fileNameOf, stemOf } from '../input/log-origins.ts';
 import { type FileLocation, fileLocationOf } from '../input/log-parts.ts';
 import { asCopyOf, filesOf, type ListedLog, listLogs, type UnreadFile } from '../input/open-logs.ts';
 import { failNotALog } from './file-kind.ts';
@@ -185,4 +187,20 @@ function failUnlessEmpty(unread: readonly UnreadFile[]): void {
   const file = unread.find(({ mayHoldLog }) => mayHoldLog) ?? unread.find(({ reason }) => reason !== EMPTY);
   if (file?.failure !== undefined) throw new FailureError(file.failure);
   if (file !== undefined) failNotALog(file.name, file.reason, file.nextStep);
+}
+
+/** Returns the names of the logs without a line. An empty rotation or stream of a written log is no source of its own. */
+export function emptyLogsOf(parsed: ParsedLogs): readonly string[] {
+  const empty = new Set(parsed.unread.filter(({ reason }) => reason === EMPTY).map(({ name }) => name));
+  const nameOf = createNamer(parsed);
+  const names = parsed.logs.filter(({ name, lines }) => lines === 0 && empty.has(name)).map(({ name }) => nameOf(name));
+  if (names.length === 0) return names;
+  const written = new Set(parsed.logs.filter(({ lines }) => lines > 0).map(({ name }) => nameOf(name)));
+  return [...new Set(names)].filter((name) => !written.has(name));
+}
+
+/** Such a log is no node, so it is named after its path below the common folder. */
+export function createNamer({ logs }: ParsedLogs): (path: string) => string {
+  const folder = commonFolder(logs.map(({ name }) => name));
+  return (path) => path.slice(folder.length, path.length - fileNameOf(path).length) + stemOf(path);
 }

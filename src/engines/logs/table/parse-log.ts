@@ -12,12 +12,11 @@ import { missingFrom } from '../input/reply.ts';
 import type { SignalFile } from '../input/signals/signal-files.ts';
 import type { LineLayout } from '../syntax/layout.ts';
 import type { AssignedRoles } from '../syntax/roles.ts';
-import { isCommandOutput, isDocument, isFailedDownload } from './file-kind.ts';
+import { describeStatusOutput, isCommandOutput, isDocument, isFailedDownload } from './file-kind.ts';
 import { LineIndex } from './line-index.ts';
 import { newShared, type OpenLog, type ReadLogOptions, type ReadStep, readLogFiles } from './read-log.ts';
 import { type Limit, ReadingLimits } from './reading-limits.ts';
 import { type Segment, type SourceLog, withPlace } from './source-log.ts';
-import { describeStatusOutput } from './status-output.ts';
 import { keyOfSegment, StoredSegment } from './stored-segment.ts';
 
 /** The logs of a call and how to read them, as plain data. */

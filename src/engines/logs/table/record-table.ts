@@ -1,5 +1,3 @@
-/** The records of all logs of an incident, as the line index has them, with their messages and services. */
-
 import { isPartialFile, weightOfFile } from '../../../kernel/telemetry.ts';
 import { fileLocationOf } from '../input/log-parts.ts';
 import { lastAtMost } from '../model/binary-search.ts';
@@ -8,7 +6,6 @@ import { isInPeriod, overlapsPeriod, type Period } from '../model/period.ts';
 import type { Span } from '../model/time-index.ts';
 import type { Level } from '../syntax/level.ts';
 import { severityOf } from '../syntax/level.ts';
-import { findEchoedStatuses } from './echoed-statuses.ts';
 import {
   CONTINUES,
   type Endpoint,
@@ -269,4 +266,33 @@ function selectRows(
     if (mask[(kinds[at] as number) >>> TEMPLATE_SHIFT] === 1 || (joined !== undefined && joined[at - from] === 1))
       places[count++] = at;
   return count;
+}
+
+type StatusRecord = Readonly<Record<'status' | 'node' | 'position' | 'timeMs', number>> & {
+  readonly template: LineTemplate;
+  readonly isContinuation: boolean;
+};
+
+const SAME_REQUEST_MS = 1000;
+
+/**
+ * Returns the positions of the error records that repeat the status of a request, which the service also logs as a request.
+ * Each pairs with one record of a lower level that has the same source and status.
+ */
+function findEchoedStatuses(scan: (visit: (record: StatusRecord) => void) => void): ReadonlySet<number> {
+  const echoes = new Set<number>();
+  /** The unpaired records of a source and status. All are errors, or none is. */
+  const open = new Map<number, { isError: boolean; records: { position: number; timeMs: number }[] }>();
+  scan(({ status, node, position, timeMs, template, isContinuation }) => {
+    if (status < 400 || isContinuation) return;
+    const isError = severityOf(template.levelName) >= 2;
+    const own = open.get(1000 * node + status) ?? { isError, records: [] };
+    open.set(1000 * node + status, own);
+    while (timeMs - (own.records[0]?.timeMs ?? timeMs) > SAME_REQUEST_MS) own.records.shift();
+    const other = own.isError === isError ? undefined : own.records.shift();
+    if (other !== undefined) return void echoes.add(isError ? position : other.position);
+    own.isError = isError;
+    own.records.push({ position, timeMs });
+  });
+  return echoes;
 }

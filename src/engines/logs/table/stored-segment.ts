@@ -6,7 +6,9 @@
  * A file with another version is compared by checksums of all the bytes that were read. That notices a truncation or an
  * edit anywhere, and accepts a file that was only renamed or has grown.
  */
+
 import type { CacheEntry, CallCache, TextFile, TextFiles } from '../../../kernel/call-services.ts';
+import { attempt } from '../../../kernel/failure.ts';
 import type { LogFile } from '../input/log-parts.ts';
 import type { ListedLog } from '../input/open-logs.ts';
 import type { LineLayout } from '../syntax/layout.ts';
@@ -75,7 +77,13 @@ export class StoredSegment {
       const earlier = [byIdentity.get(file.identity)].find((stamp) => stamp !== undefined && beginsWith(file, stamp));
       return { now: stampOf(file, earlier), earlier };
     };
-    this.stamps = new Map(log.files.map(({ path }) => [path, files.read(path, stampsOf)]));
+    // A rotation may remove a file at any moment. Its reader then reports that.
+    this.stamps = new Map(
+      log.files.flatMap(({ path }) => {
+        const read = attempt(() => files.read(path, stampsOf));
+        return read.ok ? [[path, read.value]] : [];
+      }),
+    );
   }
 
   layoutOf(path: string): LineLayout | undefined {
@@ -117,15 +125,18 @@ export class StoredSegment {
   save(read: OpenLog | Segment, index: LineIndex, items: number, layouts: readonly (LineLayout | undefined)[]): void {
     if (this.isCurrent) return;
     const isOpen = 'reader' in read;
-    const stamps = read.parts.flatMap(({ path }, at) =>
-      this.files.read(path, (file): Stamp[] => {
-        const before = this.stamps.get(path)?.now as Stamp;
-        const mayGrow = isOpen && at === read.parts.length - 1 && file.bytes > before.bytes;
-        if (file.identity !== before.identity || (file.bytes !== before.bytes && !mayGrow)) return [];
+    const stamps = read.parts.flatMap(({ path }, at) => {
+      const before = this.stamps.get(path)?.now;
+      const stampNow = (file: TextFile): Stamp[] => {
+        if (before === undefined || file.identity !== before.identity) return [];
+        if (file.bytes === before.bytes) return [{ ...before, layout: layouts[at] }];
         // A file that grew during the read has no one version, and its beginning may have another layout by now.
-        return [mayGrow ? { ...stampOf(file, before), version: undefined } : { ...before, layout: layouts[at] }];
-      }),
-    );
+        const mayGrow = isOpen && at === read.parts.length - 1 && file.bytes > before.bytes;
+        return mayGrow ? [{ ...stampOf(file, before), version: undefined }] : [];
+      };
+      const stamp = attempt(() => this.files.read(path, stampNow));
+      return stamp.ok ? stamp.value : [];
+    });
     if (stamps.length < read.parts.length) return;
     const state = isOpen ? { open: read } : { whole: { ...read, rows: undefined }, firstMs: read.rows.firstMs };
     this.cache.write(

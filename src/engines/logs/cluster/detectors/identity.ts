@@ -1,14 +1,17 @@
+/** Detects nodes with a wrong identity: the same as that of another node, or that of another cluster. */
+import { HEURISTIC_STATEMENT } from '../../model/event.ts';
+import type { IncidentEvent, NodeLog } from '../../table/timeline/incident.ts';
+import { type Finding, type Situation, spanOf } from './finding.ts';
+import { formatNodes } from './wording.ts';
+
+const ADDRESS = /^\d{4,5}$|[.:]|^localhost$/;
+
 /**
  * Detects two nodes that run concurrently and log the same identity at startup.
  *
  * Ignores one node that wrote several logs (different systems, the same startup, or consecutive logs). Also ignores
  * addresses and ports, which can be the same on every machine.
  */
-import type { IncidentEvent, NodeLog } from '../../table/timeline/incident.ts';
-import { type Finding, type Situation, spanOf } from './finding.ts';
-
-const ADDRESS = /^\d{4,5}$|[.:]|^localhost$/;
-
 export function detectSharedIdentity(situation: Situation): readonly Finding[] {
   return [...situation.names.duplicateClaims]
     .filter(([name]) => !ADDRESS.test(name))
@@ -50,4 +53,36 @@ function areConcurrentProcesses(start: IncidentEvent, other: IncidentEvent, writ
   const fromMs = Math.max(a?.firstMs ?? 0, b?.firstMs ?? 0);
   const untilMs = Math.min(a?.lastMs ?? 0, b?.lastMs ?? 0);
   return start.atMs !== other.atMs && fromMs < untilMs;
+}
+
+/**
+ * Each node logs its cluster id when it starts or joins. The most recent ids are compared, so a node that was wiped and
+ * re-added is not reported.
+ */
+export function detectSeparateClusters({ events, names }: Situation): readonly Finding[] {
+  const last = new Map<number, IncidentEvent>();
+  for (const event of events) if (event.details.kind === 'cluster_id') last.set(event.node, event);
+  const idEvents = [...last.values()];
+  const ids = [...new Set(idEvents.map(({ details }) => details.group))];
+  const [smallest = [], ...others] = ids
+    .map((id) => idEvents.filter(({ details }) => details.group === id))
+    .sort((a, b) => a.length - b.length);
+  if (others.length === 0) return [];
+  const formatMembers = (members: readonly IncidentEvent[]): string =>
+    formatNodes(
+      members.map(({ node }) => node),
+      names,
+    );
+  return [
+    {
+      mode: 'unsafe_bootstrap',
+      basis: idEvents.some(({ statement }) => statement === HEURISTIC_STATEMENT) ? 'hint' : 'line',
+      score: 0.95,
+      cause: `${formatMembers(smallest)} formed a separate cluster from ${formatMembers(others.flat())}: their cluster ids differ`,
+      nodes: [...last.keys()],
+      ...spanOf(idEvents),
+      evidence: [smallest, ...others].flatMap((members) => members.slice(0, 1)),
+      confirmWith: 'whether they are meant to be one cluster',
+    },
+  ];
 }

@@ -34,16 +34,10 @@ function expectSame(text: string, shared: Shared): void {
 
 test.each(Object.keys(createLineWriters(createPrng(0))))('on generated lines: %s', (form) => {
   const shared = withPatterns();
-  let hits = 0;
-  const { match } = LineMemo.prototype;
-  vi.spyOn(LineMemo.prototype, 'match').mockImplementation(function (this: LineMemo, ...args) {
-    const pattern = match.apply(this, args);
-    if (pattern !== undefined) hits++;
-    return pattern;
-  });
+  const match = vi.spyOn(LineMemo.prototype, 'match');
   for (let seed = 0; seed < 4; seed++)
     expectSame(Array.from({ length: 4000 }, createLineWriters(createPrng(seed))[form]!).join('\n'), shared);
-  expect(hits).toBeGreaterThan(3000);
+  expect(match.mock.results.filter(({ value }) => value !== undefined).length).toBeGreaterThan(3000);
 });
 
 test('on the recorded incidents', () => {

@@ -73,7 +73,7 @@ class Groups {
   constructor(logs: IndexedLogs, period: Period | undefined, columns: readonly string[], stepMs: number) {
     const { templates, texts, endpoints } = logs;
     const { sources, services } = namesOf(logs);
-    const ifRead = (column: string, value: unknown): unknown => (columns.includes(column) ? value : '');
+    const ifRead = (column: string, value = ''): string => (columns.includes(column) ? value : '');
     const serviceNumbers = new Map<unknown, number>([['', 0]]);
     this.logs = logs;
     this.period = period;

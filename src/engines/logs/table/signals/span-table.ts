@@ -2,8 +2,8 @@
 
 import { maskedStart } from '../../../../kernel/credentials/mask.ts';
 import type { SpanEntry } from '../../input/signals/entries.ts';
+import type { Facts } from '../../syntax/conventions.ts';
 import { factsOf, isPoolWait, outcomeOf, peerNameOf, statusIn } from '../../syntax/conventions.ts';
-import { operationOf } from './operation-name.ts';
 
 export const SPANS_MAX = 3_000_000;
 /** Further operations, peers and messages count as one. */
@@ -151,4 +151,24 @@ export function keyOf({ trace, id, isShared }: Pick<SpanEntry, 'trace' | 'id' | 
     low ^= low >>> 13;
   }
   return 2 * ((high >>> 12) * 2 ** 32 + (low >>> 0)) + (isShared === true ? 1 : 0);
+}
+
+const STATEMENT = /^\s*(?:select|insert|update|delete|with|merge|call)\s/i;
+const STATEMENT_LENGTH_MAX = 300;
+/** A number, or a long word with a digit. A version such as `v2`, and a name such as `s3`, are no ids. */
+const ID = /\b(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d+|(?=[a-z]*\d[a-z]*\d)[a-z\d]{6,})\b/gi;
+
+/** The spans of one route or statement have one name, whatever ids they have. */
+function operationOf(name: string, { statement, path, url }: Facts): string {
+  if (statement !== undefined && STATEMENT.test(statement))
+    return statement
+      .slice(0, STATEMENT_LENGTH_MAX)
+      .replaceAll(/'(?:[^']|'')*(?:'|$)|(?<==\s*)"[^"]*"(?!\.)|\$\w*\$.*|\$?\b\d+(?:\.\d+)?\b|%s/gs, '?')
+      .replaceAll(/\?(?:\s*,\s*\?)+/g, '?')
+      .replaceAll(/\s+/g, ' ')
+      .trim();
+  // Without a router's instrumentation, the name is only the method.
+  const target = /^[A-Z]{3,7}$/.test(name) ? (path ?? url) : undefined;
+  const whole = target === undefined ? name : `${name} ${target.replaceAll(/^\w+:\/\/[^/]*|[?#;].*/gs, '')}`;
+  return /\d/.test(whole) ? whole.replaceAll(ID, '<*>') : whole;
 }

@@ -13,12 +13,11 @@ import type { Period } from '../../model/period.ts';
 import { BEGINS_WITH_START_MS, ORDER_TOLERANCE_MS, SAME_LOSS_MS } from '../../model/thresholds.ts';
 import type { LogWriter, SourceLog } from '../source-log.ts';
 import { type ClockOffset, estimateOffsets } from './clock-offsets.ts';
-import { UNDATED_MS, withoutReportTimes, withZones } from './log-times.ts';
+import { UNDATED_MS, withoutReportTimes, withYears, withZones } from './log-times.ts';
 import { type NodeNames, nameNodes } from './names.ts';
 import { joinNodeLogs, machineOfWriter } from './node-logs.ts';
 import type { NodeEvent } from './shared-moments.ts';
 import { zonesByTraces } from './trace-zones.ts';
-import { withYears } from './years.ts';
 
 export interface Incident {
   /** The parsed logs. A node may have several. */

@@ -1,4 +1,5 @@
 /** Corrects the times of whole logs before they are grouped into nodes. */
+import { nearestYear } from '../../../../kernel/calendar.ts';
 import { fileNameOf } from '../../input/log-origins.ts';
 import { TIMESTAMPED_SHARE_MIN } from '../../model/thresholds.ts';
 import type { SourceLog } from '../source-log.ts';
@@ -69,4 +70,17 @@ export function withoutReportTimes(log: SourceLog): SourceLog {
     writers: log.writers.map((writer) => ({ ...writer, clock: newNodeClock() })),
     events: log.events.map((event) => ({ ...event, atMs: UNDATED_MS })),
   };
+}
+
+/** Infers a missing year from the other logs. If no log has a year, the placeholder year is kept. */
+export function withYears(logs: readonly SourceLog[]): readonly SourceLog[] {
+  const dated = logs.flatMap(({ writers }) => writers).find(({ clock }) => clock.hasYear);
+  const referenceMs = dated?.clock.firstMs;
+  if (referenceMs === undefined) return logs;
+  return logs.map((log) => {
+    const shifts = log.writers.map(({ clock }) =>
+      clock.hasYear || clock.firstMs === undefined ? 0 : nearestYear(clock.firstMs, referenceMs) - clock.firstMs,
+    );
+    return shiftLog(log, shifts);
+  });
 }

@@ -5,7 +5,6 @@
  */
 
 import { type JoinedLog, machineOfWriter, type NodeLogs } from './node-logs.ts';
-import { findUnclaimedName } from './unclaimed-name.ts';
 
 export interface NodeNames {
   /** Nodes with a log come first, in source order, followed by nodes that are only mentioned. */
@@ -179,4 +178,41 @@ function hostOf(name: string): string {
 /** Returns `db1` for `db1.shop.example:27017` and `rabbit@db1`, because log files are often named after the short host name. */
 function shortHostOf(name: string): string {
   return /^(?:[\w-]+@(?=[a-z])|(?=.*:\d{1,5}$))([a-z][\w-]*)(?:\.[a-z]|$)/.exec(name)?.[1] ?? name;
+}
+
+interface UnclaimedName {
+  readonly name: string;
+  readonly source: number;
+  readonly writer: number;
+}
+
+/** With fewer other logs, the unclaimed name is ambiguous. */
+const OTHERS_MIN = 2;
+
+/**
+ * Identifies an anonymous log by elimination. If all other logs identify themselves, exactly one mentioned name is
+ * unclaimed, and the anonymous log mentions other nodes but never that name, then the name is its own. Logs that lack
+ * the startup are often anonymous.
+ */
+function findUnclaimedName(logs: readonly JoinedLog[], isKnown: (name: string) => boolean): UnclaimedName | undefined {
+  const writers = logs.flatMap((log, source) =>
+    log.writers.flatMap(({ ownNames, systems }, writer) => (systems.size === 0 ? [] : { source, writer, ownNames })),
+  );
+  const [anonymous, ...more] = writers.filter(({ ownNames }) => ownNames.size === 0);
+  if (anonymous === undefined || more.length > 0 || writers.length <= OTHERS_MIN) return undefined;
+  const unclaimed = new Set<string>();
+  const mentioned = new Set<string>();
+  for (const [source, { events }] of logs.entries()) {
+    for (const { writer, details } of events) {
+      const isAnonymous = source === anonymous.source && writer === anonymous.writer;
+      for (const name of [details.about, details.peer]) {
+        if (name === undefined) continue;
+        if (isAnonymous) mentioned.add(name);
+        if (!isKnown(name)) unclaimed.add(name);
+      }
+    }
+  }
+  const [name, ...others] = unclaimed;
+  const isUnique = name !== undefined && others.length === 0 && mentioned.size > 0 && !mentioned.has(name);
+  return isUnique ? { ...anonymous, name } : undefined;
 }
