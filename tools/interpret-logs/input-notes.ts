@@ -144,7 +144,7 @@ function limitNotes({ partial }: Analysis, { truncated, logs }: LogSources, isFe
     conditions: [
       limits.size === 0
         ? ''
-        : text`The ${formatList([...limits])} allowed analyzing only the start of the logs: ${remedy}.`,
+        : text`The ${formatList([...limits])} allowed analyzing only a part of the logs: ${remedy}.`,
       exceeded.length === 0 ? '' : exceeded.map((limit) => `A limit was reached: ${limit}.`).join(' '),
     ],
   };

@@ -131,7 +131,7 @@ test('returns a partial result with little overrun when the budget runs out in a
     const budget = stepBudget(Math.floor(whole.stepsSpent * share));
     const { summary, findings } = interpret(RESTARTS, budget);
     expect(summary, `at ${share}`).toMatch(
-      /^Partial result\..* The time limit allowed analyzing only the start of the logs: raise time_limit_ms/,
+      /^Partial result\..* The time limit allowed analyzing only a part of the logs: raise time_limit_ms/,
     );
     expect(findings.filter(({ certainty }) => certainty === 'computed')).toEqual([]);
     expect(budget.stepsSpent).toBeLessThan(whole.stepsSpent * share + 5000);

@@ -118,7 +118,7 @@ export function countRecords(table: RecordTable): RecordTotals {
       return sets;
     },
   );
-  stateChanges.sort((a, b) => a.line.timeMs - b.line.timeMs);
+  stateChanges.sort(({ line: a }, { line: b }) => a.timeMs - b.timeMs || a.source - b.source || a.line - b.line);
   const starts = stateChanges.filter(({ kind, subject }) => kind.startsWith('start') && subject === '');
   const lastStartsMs = new Map(starts.map(({ service, line }) => [service, line.timeMs]));
   const membersOf = new Map(table.services.map((name, service) => [name, [...(members[service] ?? [])]]));

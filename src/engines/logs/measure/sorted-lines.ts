@@ -75,7 +75,7 @@ export function sortLines<Group>(
       const own = keys.subarray(next - count, next).sort();
       const timeAt = (at: number): number =>
         isDated ? fromMs + Math.floor((own[at] as number) / ROWS) * stepMs : UNDATED_MS;
-      const nodes = [...byNode].sort(([, a], [, b]) => b - a).map(([node]) => node);
+      const nodes = [...byNode].sort(([one, a], [other, b]) => b - a || one - other).map(([node]) => node);
       return [group, { count, nodes, timeAt, lineAt: (at) => table.lineAt((own[at] as number) % ROWS) }];
     }),
   );
