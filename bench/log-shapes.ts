@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { bundleProgram } from '../scripts/build/bundle-program.ts';
 import { createPrng } from '../src/kernel/prng.ts';
 import { registry } from '../tools/index.ts';
-import { measure, medianOf, type Usage } from './process-usage.ts';
+import { measure, medianOf, UNCACHED, type Usage } from './process-usage.ts';
 import type { Topic } from './topic.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -46,7 +46,7 @@ export const logShapes: Topic = {
       const commands = [[write('one', byPod(requests.slice(0, 1), textOf))], [plain], ...cases.map(({ args }) => args)];
       note(`${ROUNDS} rounds of ${commands.length} runs on ${requests.length} records`);
       const rounds = Array.from({ length: ROUNDS }, () =>
-        commands.map((args) => measure([process.execPath, join(folder, 'quorate.mjs'), 'logs', ...args])),
+        commands.map((args) => measure([...UNCACHED, process.execPath, join(folder, 'quorate.mjs'), 'logs', ...args])),
       );
       const [start, text, ...usages] = commands.map((_, at) => medianOf(rounds.map((round) => round[at] as Usage))) as [
         Usage,

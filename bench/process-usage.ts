@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { median } from './topic.ts';
 
 export const MS_PER_TICK = 10;
+/** Precedes a command whose every round must read its logs. */
+export const UNCACHED = ['env', 'QUORATE_LOG_CACHE=off'];
 
 export interface Usage {
   readonly wallMs: number;

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { bundleProgram } from '../scripts/build/bundle-program.ts';
 import { createPrng } from '../src/kernel/prng.ts';
 import { registry } from '../tools/index.ts';
-import { measure, medianOf, type Usage } from './process-usage.ts';
+import { measure, medianOf, UNCACHED, type Usage } from './process-usage.ts';
 import type { Topic } from './topic.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -38,7 +38,7 @@ export const signals: Topic = {
       });
       for (let round = 0; round < ROUNDS; round++)
         for (const { path, usages } of inputs)
-          usages.push(measure([process.execPath, join(folder, 'quorate.mjs'), 'logs', path]));
+          usages.push(measure([...UNCACHED, process.execPath, join(folder, 'quorate.mjs'), 'logs', path]));
       const [logs, ...others] = inputs.map(({ name, bytes, usages }) => ({
         name,
         bytes,
@@ -94,7 +94,7 @@ function checkScaling(folder: string) {
   const [few = Number.NaN, many = Number.NaN] = SCALING.series.map((count) => {
     const path = join(folder, `${count}.json`);
     writeFileSync(path, [...prometheusReply(count, SCALING.samples, 1)].join(''));
-    const command = [process.execPath, join(folder, 'quorate.mjs'), 'logs', path];
+    const command = [...UNCACHED, process.execPath, join(folder, 'quorate.mjs'), 'logs', path];
     return medianOf(Array.from({ length: ROUNDS }, () => measure(command))).cpuMs;
   });
   return {

@@ -197,3 +197,16 @@ test('the same call gets its stored report, until a file changes', async () => {
     expect([await call(request, { cache }), reads.mock.calls.length]).toEqual([expected, 1]);
   }
 });
+
+test('the events of stored logs form one finding with those of others', async () => {
+  const line = (at: number) =>
+    `2026-11-22 10:21:${10 + at}.000 UTC [7] FATAL:  could not start WAL streaming: ERROR:  replication slot "pg" does not exist\n`;
+  const text = (count: number) => Array.from({ length: count }, (_, at) => line(at)).join('');
+  const paths = [write({ ...FILLER, 'pg2.log': text(45), 'pg3.log': text(46) })];
+  const cache = createCallCache(join(root, 'events'));
+  await sleep(2100);
+  await call({ paths, query: { limit: 1 } }, { cache });
+  const expected = await call({ paths });
+  expect(expected.findings[0]?.root_cause).toContain('pg2 and pg3');
+  expect(await call({ paths }, { cache })).toEqual(expected);
+});

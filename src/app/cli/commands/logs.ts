@@ -118,11 +118,15 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
     .option('--detailed', 'print the full result, with more log lines and the event list')
     .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (sources: string[], flags: LogsFlags) => {
-      const spool = mkdtempSync(join(tmpdir(), 'quorate-logs-'));
+      let folder: string | undefined;
+      const spool = (): string => {
+        folder = mkdtempSync(join(tmpdir(), 'quorate-logs-'));
+        return folder;
+      };
       try {
         cli.setExitCode(await interpret(cli, sources, flags, spool));
       } finally {
-        rmSync(spool, { recursive: true, force: true });
+        if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
       }
     });
 }
@@ -131,7 +135,7 @@ async function interpret(
   cli: CommandContext,
   sources: readonly string[],
   flags: LogsFlags,
-  spool: string,
+  spool: () => string,
 ): Promise<ExitCode> {
   const { terminal, createExecutor } = cli;
   const diagrams = outputFiles(FILES, flags);
@@ -187,14 +191,18 @@ async function interpret(
 const WAIT_MS = 3000;
 
 /** Replaces `-` by a file with the standard input. A pipe is also read if there are no sources. */
-async function spoolSources(sources: readonly string[], spool: string, { stdin, err }: Terminal): Promise<string[]> {
+async function spoolSources(
+  sources: readonly string[],
+  spool: () => string,
+  { stdin, err }: Terminal,
+): Promise<string[]> {
   if (sources.length > 0) {
-    const spooled = sources.includes(STANDARD_INPUT) ? await spoolToFile(stdin.chunks, spool) : '';
+    const spooled = sources.includes(STANDARD_INPUT) ? await spoolToFile(stdin.chunks, spool()) : '';
     return sources.map((source) => (source === STANDARD_INPUT ? spooled : source));
   }
   if (stdin.isTerminal) return failWithoutLogs();
   const notice = setTimeout(() => err.write('Reading logs from standard input until it ends.\n'), WAIT_MS);
-  const spooled = await spoolToFile(stdin.chunks, spool).finally(() => clearTimeout(notice));
+  const spooled = await spoolToFile(stdin.chunks, spool()).finally(() => clearTimeout(notice));
   return fileBytes(spooled) === 0 ? failWithoutLogs() : [spooled];
 }
 

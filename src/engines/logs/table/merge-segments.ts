@@ -2,6 +2,7 @@
  * Joins the segments of a call into one index. Each log keeps its pages, so its rows begin at a multiple of `PAGE_ROWS`.
  * The templates are generalized once more, because a name may have few values in each log and many in all.
  */
+import type { Explanation } from '../model/event.ts';
 import type { Level } from '../syntax/level.ts';
 import {
   LineIndex,
@@ -18,6 +19,7 @@ export class MergedIndex {
   private readonly index = new LineIndex();
   readonly table: LineTable = this.index.table;
   rows = 0;
+  private readonly explanations = new Map<string, Explanation>();
 
   /** Renumbers the rows of the log in place. The order of the logs decides the numbers. */
   add(log: SourceLog): SourceLog {
@@ -43,7 +45,18 @@ export class MergedIndex {
       index.pages.push(page);
     }
     this.rows += rows;
+    this.shareExplanations(log);
     return { ...log, rows: { ...log.rows, table: this.table, from, until: from + rows } };
+  }
+
+  /** The diagnosis compares explanations by identity, which a segment from the cache or from a thread has lost. */
+  private shareExplanations({ events }: SourceLog): void {
+    for (const [explanation, same] of Map.groupBy(events, ({ details }) => details.explanation)) {
+      if (explanation === undefined) continue;
+      const key = JSON.stringify(explanation);
+      if (!this.explanations.has(key)) this.explanations.set(key, explanation);
+      for (const { details } of same) Object.assign(details, { explanation: this.explanations.get(key) });
+    }
   }
 }
 
