@@ -50,7 +50,8 @@ export function inspectFile(
       if (container?.kind === 'table' && products.statusCommandOf(start?.slice(0, 4096) ?? '') === undefined)
         checkTime(name, container.columns, lines, roles);
       if (container?.kind !== 'table') checkDates(name, lines, layout);
-      const zoneMs = container === undefined ? findLocalZone(start ?? '') : undefined;
+      // The time of a container runtime gives each line its zone.
+      const zoneMs = container === undefined && layout.splitLines !== 'cri' ? findLocalZone(start ?? '') : undefined;
       return { file: { name, path, layout: { ...layout, zoneMs } }, start: start ?? '', signals };
     }),
   );

@@ -36,7 +36,7 @@ export interface StatePattern {
 }
 
 const NAME = String.raw`["'\[]?(?<subject>[\w.@:/-]{1,200}?)["'\]]?`;
-const UNIT = String.raw`(?<subject>[\w@.\\-]{1,200})\.service: `;
+const UNIT = String.raw`(?<![\w@.\\-])(?<subject>[\w@.\\-]{1,200})\.service: `;
 /** Sessions, timers, mounts and the scopes of containers start and stop all day. */
 const SERVICE = String.raw`(?!.*(?:[Ss]ession|[Ss]lice|[Tt]arget|User |Daily|[Tt]imer|[Ss]ocket|[Mm]ount|\.scope|libcontainer))(?<subject>[^\s.][^\n]{0,200}?)(?:\.service - .*|\.)$`;
 

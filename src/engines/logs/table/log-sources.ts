@@ -80,8 +80,8 @@ interface Reading {
   readonly plan: ReadPlan;
 }
 
-/** From this size on, the index and the garbage of reading together would exceed 400 MB. */
-const LARGE_BYTES = 2 ** 29;
+/** From this size on, the garbage of several threads would take the call above 400 MB. */
+const LARGE_BYTES = 2 ** 27;
 
 function startReading(input: LogInput, given: LogContext): Reading {
   const files = filesOf(input, given.files);
