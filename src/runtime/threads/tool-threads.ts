@@ -78,7 +78,7 @@ export function createToolThreads(options: ToolThreadOptions, toolName: string, 
  * Frees the shared memory of earlier calls. V8 does not count a SharedArrayBuffer as memory pressure, so consecutive
  * calls would accumulate theirs. The trigger is never written, so it takes no physical memory.
  */
-function collectSharedMemory(): void {
+export function collectSharedMemory(): void {
   try {
     void new ArrayBuffer(COLLECTION_TRIGGER_BYTES);
   } catch {

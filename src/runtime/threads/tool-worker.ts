@@ -29,6 +29,7 @@ import { cancelledCall } from './call-failures.ts';
 import { type JobEvent, type JobStart, JobWorker } from './job-worker.ts';
 import { createThreadedParts } from './parts.ts';
 import { contextFactory, requestedTimeLimitMs } from './tool-context.ts';
+import { collectSharedMemory } from './tool-threads.ts';
 import type { WorkerPart, WorkerStart } from './worker-data.ts';
 
 /** The request sent to a worker for each call. */
@@ -193,17 +194,22 @@ interface CallMemory {
   readonly releaseWhenIdle: () => NodeJS.Timeout | undefined;
 }
 
+/** Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it. */
+let mayShareMemory = false;
+
 function trackMemory(): CallMemory {
-  // Shared memory is missing from the thread's statistics, and only the thread's exit reliably frees it.
-  let mayShareMemory = false;
+  // Calls in quick succession would otherwise each keep their index of a log.
+  if (mayShareMemory) collectSharedMemory();
   const rssBytes = process.memoryUsage.rss();
   return {
     onThreadStart: () => {
       mayShareMemory = true;
     },
     releaseWhenIdle: () => {
-      const bytes = Math.max(threadMemoryBytes(), process.memoryUsage.rss() - rssBytes);
-      return mayShareMemory || bytes > IDLE_BYTES_MAX ? setTimeout(() => process.exit(), IDLE_MS) : undefined;
+      mayShareMemory ||= process.memoryUsage.rss() - rssBytes > IDLE_BYTES_MAX;
+      return mayShareMemory || threadMemoryBytes() > IDLE_BYTES_MAX
+        ? setTimeout(() => process.exit(), IDLE_MS)
+        : undefined;
     },
   };
 }
