@@ -1,6 +1,7 @@
 /** `quorate logs`: diagnoses a cluster incident from node logs, using the tool `interpret_logs`. */
 
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import type { Command } from 'commander';
@@ -118,15 +119,12 @@ export function addLogsCommand(program: Command, cli: CommandContext): void {
     .option('--detailed', 'print the full result, with more log lines and the event list')
     .option('--json', 'print the result as JSON, as an agent receives it')
     .action(async (sources: string[], flags: LogsFlags) => {
-      let folder: string | undefined;
-      const spool = (): string => {
-        folder = mkdtempSync(join(tmpdir(), 'quorate-logs-'));
-        return folder;
-      };
+      // Only piped input creates the folder, so an interrupted command on files leaves nothing behind.
+      const spool = join(tmpdir(), `quorate-logs-${randomUUID()}`);
       try {
         cli.setExitCode(await interpret(cli, sources, flags, spool));
       } finally {
-        if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+        rmSync(spool, { recursive: true, force: true });
       }
     });
 }
@@ -135,7 +133,7 @@ async function interpret(
   cli: CommandContext,
   sources: readonly string[],
   flags: LogsFlags,
-  spool: () => string,
+  spool: string,
 ): Promise<ExitCode> {
   const { terminal, createExecutor } = cli;
   const diagrams = outputFiles(FILES, flags);
@@ -191,18 +189,18 @@ async function interpret(
 const WAIT_MS = 3000;
 
 /** Replaces `-` by a file with the standard input. A pipe is also read if there are no sources. */
-async function spoolSources(
-  sources: readonly string[],
-  spool: () => string,
-  { stdin, err }: Terminal,
-): Promise<string[]> {
+async function spoolSources(sources: readonly string[], spool: string, { stdin, err }: Terminal): Promise<string[]> {
+  const spoolInput = (): Promise<string> => {
+    mkdirSync(spool, { mode: 0o700 });
+    return spoolToFile(stdin.chunks, spool);
+  };
   if (sources.length > 0) {
-    const spooled = sources.includes(STANDARD_INPUT) ? await spoolToFile(stdin.chunks, spool()) : '';
+    const spooled = sources.includes(STANDARD_INPUT) ? await spoolInput() : '';
     return sources.map((source) => (source === STANDARD_INPUT ? spooled : source));
   }
   if (stdin.isTerminal) return failWithoutLogs();
   const notice = setTimeout(() => err.write('Reading logs from standard input until it ends.\n'), WAIT_MS);
-  const spooled = await spoolToFile(stdin.chunks, spool()).finally(() => clearTimeout(notice));
+  const spooled = await spoolInput().finally(() => clearTimeout(notice));
   return fileBytes(spooled) === 0 ? failWithoutLogs() : [spooled];
 }
 
