@@ -8,7 +8,7 @@ import type { LineLayout } from '../../syntax/layout.ts';
 import { agreesWithCollector, completeTimestamp, type LineHead } from '../../syntax/line-head.ts';
 import { SHAPE_LENGTH_MAX } from '../../syntax/message-shape.ts';
 import { assignsRoles } from '../../syntax/roles.ts';
-import type { Timestamp } from '../../syntax/timestamp.ts';
+import { copyTimestamp, type Timestamp } from '../../syntax/timestamp.ts';
 import type { DecodedLine, LinePattern } from '../decoded-line.ts';
 import type { LineKinds } from '../line-kinds.ts';
 import { factPlacesOf } from '../request-facts.ts';
@@ -152,11 +152,8 @@ function applyPattern(pattern: LinePattern, match: PatternTree<LinePattern>, sta
 }
 
 function setTime(form: Timestamp, matched: MatchedTime, into: Timestamp): void {
-  into.ms = matched.ms + form.ms;
-  into.hasYear = form.hasYear;
-  into.hasZone = form.hasZone;
-  into.hasAmbiguousZone = form.hasAmbiguousZone;
-  into.zoneMs = form.zoneMs;
+  copyTimestamp(form, into);
+  into.ms += matched.ms;
   into.resolutionMs = matched.resolutionMs;
   into.end = matched.end;
 }
